@@ -50,7 +50,7 @@ func (a *App) showApology(title, body string) {
 	a.apology = xwidget.NewDialog(title, xwidget.VBox(look.Space16,
 		xwidget.NewText(xwidget.Body, body),
 		xwidget.NewText(xwidget.Body, "If this happens again, send this log file to your IT team:"),
-		xwidget.NewText(xwidget.Strong, desktop.Path(cmp.Or(a.o.logFolder, a.o.Data)))),
+		xwidget.NewText(xwidget.Strong, desktop.LogPath(cmp.Or(a.o.logFolder, a.o.Data)))),
 		xwidget.Verb{Text: "Continue", Kind: xwidget.Primary})
 	a.apology.ShowIn(a.window.Canvas())
 }

@@ -80,9 +80,9 @@ type App struct {
 	connection *connection       // to the others; nil before the store is open
 	waiting    *firstrun.Waiting // in the window while this computer joins
 
-	opening   bool            // the folder is being opened
-	startPage *firstrun.Start // in the window while the folder has no system, or a damaged one
-	files     []desktop.File  // opened with Settle, and waiting for a page that can use them
+	opening   bool                 // the folder is being opened
+	startPage *firstrun.Start      // in the window while the folder has no system, or a damaged one
+	files     []desktop.OpenedFile // opened with Settle, and waiting for a page that can use them
 
 	appearance appearance
 	background background
@@ -104,7 +104,7 @@ type App struct {
 func New(f fyne.App, o Options) *App {
 	o.Size = openingSize(o)
 	a := &App{o: o, fyne: f, dir: o.Data}
-	a.background = background{icon: &desktop.System{}, hidden: o.Background, noIcon: o.inbox == nil && !o.Background}
+	a.background = background{icon: &desktop.Tray{}, hidden: o.Background, noIcon: o.inbox == nil && !o.Background}
 	a.window = f.NewWindow("Settle")
 	a.window.SetPadded(false)
 	a.window.SetMaster()
@@ -118,7 +118,7 @@ func New(f fyne.App, o Options) *App {
 func (a *App) Run() {
 	defer fault.Handle(a.panicked)()
 	if a.o.File != "" {
-		a.files = append(a.files, desktop.Identify(a.o.File))
+		a.files = append(a.files, desktop.IdentifyFile(a.o.File))
 	}
 	stopWatching := a.watchInbox()
 	running, stop := context.WithCancel(context.Background())
@@ -268,7 +268,7 @@ func (a *App) begin(ctx context.Context) (opened, error) {
 	if start.askAboutRecovery, err = a.mustAskAboutRecovery(ctx, me); err != nil {
 		return opened{}, err
 	}
-	joining, waits, err := replication.Waits(ctx, a.store)
+	joining, waits, err := replication.WaitsToJoin(ctx, a.store)
 	if waits {
 		start.joining = &joining
 	}
@@ -335,7 +335,7 @@ func (a *App) enter(start opened) {
 	a.shellWork, a.appearance.settings = a.work.Child(), start.settings
 	a.shell = ui.New(ui.Options{
 		Window: a.window, Store: a.store, Work: a.shellWork, Me: start.me, Reference: start.reference, Now: a.now, Makers: a.screens(), Settings: start.settings,
-		Dress: a.chooseAppearance, Invitation: func(path string) error { return invitation(path, start.me.System) },
+		Dress: a.chooseAppearance, Invitation: func(path string) error { return adviseOnInvitation(path, start.me.System) },
 		LeaveDemo: leaveDemo, Counted: a.counted, ConcernsWaiting: concernsWaiting(a.store, a.now), CallAboutDates: bookcall.Dates(a.store),
 	}, route)
 	if start.demo {

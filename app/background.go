@@ -17,7 +17,7 @@ const (
 	trayWait         = 30 * time.Second // at log-on, Settle may start before the taskbar
 )
 
-// trayIcon is a [desktop.System].
+// trayIcon is a [desktop.Tray].
 type trayIcon interface {
 	Available() bool
 	Show(open, quit func())
@@ -66,7 +66,7 @@ func (a *App) startBackground(ctx context.Context) {
 		a.rememberSize() // logging off gives no other chance
 	})
 	go func() { // not in Work, which would then always be busy
-		if a.o.Background || desktop.Enabled(a.logOnCommand()) {
+		if a.o.Background || desktop.StartsAtLogOn(a.logOnCommand()) {
 			available := a.awaitTray(ctx)
 			a.work.Deliver(func() { a.setBackground(true, available) })
 		}
@@ -164,12 +164,12 @@ func (a *App) remind(now time.Time) {
 
 // StartsAtLogOn reads the setting, which the operating system keeps.
 func (m machine) StartsAtLogOn() (on, hasTray bool) {
-	return desktop.Enabled(m.a.logOnCommand()), m.a.background.icon.Available()
+	return desktop.StartsAtLogOn(m.a.logOnCommand()), m.a.background.icon.Available()
 }
 
 // SetStartAtLogOn changes the setting.
 func (m machine) SetStartAtLogOn(on bool) error {
-	if err := desktop.Set(m.a.logOnCommand(), on); err != nil {
+	if err := desktop.SetStartAtLogOn(m.a.logOnCommand(), on); err != nil {
 		e := core.Errorf(core.Unavailable, "Settle could not change whether it starts when you log on. "+
 			"Ask your IT team for help.")
 		e.Err = err

@@ -55,7 +55,7 @@ func TestClosingHidesOnlyWhereTheIconCanBringSettleBack(t *testing.T) {
 		expect.Equal(t, d.background.hidden, c.hides, c)
 		expect.Equal(t, w.closed, !c.hides, c)
 	}
-	d.receive(desktop.File{})
+	d.receive(desktop.OpenedFile{})
 	expect.Equal(t, d.background.hidden, false, "a second start shows the window")
 
 	d.background = background{icon: &fakeTray{absent: true}, hidden: true}
@@ -109,7 +109,7 @@ func TestNothingUsesFynesNotifications(t *testing.T) {
 
 func TestClosingSaysThatTheBackupFailed(t *testing.T) {
 	d, drive := newDesktop(t), t.TempDir()
-	expect.NoError(t, backup.Use(t.Context(), d.store, drive, d.now()))
+	expect.NoError(t, backup.UseFolder(t.Context(), d.store, drive, d.now()))
 	expect.NoError(t, os.RemoveAll(drive))
 	d.open(ui.To(ui.PageHome), fyne.NewSize(1280, 800))
 	closed := false
@@ -124,7 +124,7 @@ func TestHidingTheWindowMakesABackup(t *testing.T) {
 	d.background = background{icon: &fakeTray{}}
 	d.open(ui.To(ui.PageHome), fyne.NewSize(1280, 800))
 	d.setBackground(true, true)
-	expect.NoError(t, backup.Use(t.Context(), d.store, t.TempDir(), d.now()))
+	expect.NoError(t, backup.UseFolder(t.Context(), d.store, t.TempDir(), d.now()))
 	d.expect("Nwosu", 5)
 	d.closeWindow()
 	d.until("the window is idle", func() bool { return !d.work.Busy() })

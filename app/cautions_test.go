@@ -62,7 +62,7 @@ func newPlacing(t *testing.T, program string) *placing {
 	p.outside = p.store
 	expect.NoError(t, p.store.SetSetting(t.Context(), ui.SettingApart, "yes"))
 	p.guest = firstOf[guests.ArrivalRow](t)(p.store.Arrivals(t.Context(), guests.ArrivalFilter{})).Arrival
-	hits, err := p.store.FindRooms(t.Context(), core.RoomSearch{Dates: placingNights})
+	hits, err := p.store.FindRooms(t.Context(), bookings.RoomSearch{Dates: placingNights})
 	expect.NoError(t, err)
 	rooms := map[string]core.ID{}
 	for _, h := range hits {

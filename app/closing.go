@@ -15,7 +15,7 @@ func (a *App) backUpThen(end func()) {
 	shell, store := a.shell, a.store
 	var problem string
 	shell.Long("Closing Settle", func(ctx context.Context, _ func(done, total int)) error {
-		problem = backup.MakeIfDue(ctx, store, computer.OpenOrClose, time.Now())
+		problem = backup.MakeIfDue(ctx, store, computer.OnOpenOrClose, time.Now())
 		return ctx.Err()
 	}, func(err error) {
 		switch {
@@ -34,5 +34,5 @@ func (a *App) backUpThen(end func()) {
 // backUpUnseen makes a backup after the window has been hidden. Any problem becomes a task on Home.
 func (a *App) backUpUnseen() {
 	store := a.store
-	a.work.Start(func(ctx context.Context) { backup.MakeIfDue(ctx, store, computer.OpenOrClose, time.Now()) })
+	a.work.Start(func(ctx context.Context) { backup.MakeIfDue(ctx, store, computer.OnOpenOrClose, time.Now()) })
 }

@@ -195,8 +195,8 @@ func (c *connection) sharing(ctx context.Context, st replication.Status) (ui.Sha
 	if err != nil {
 		return now, err
 	}
-	if standing.Route == computer.Hand && now.Linked > 0 { // the link's first receipt is not saved yet
-		standing.Route = computer.Network
+	if standing.Route == computer.ByHand && now.Linked > 0 { // the link's first receipt is not saved yet
+		standing.Route = computer.ByNetwork
 	}
 	now.Route, now.FolderProblem = standing.Route, standing.FolderProblem
 	now.Reached, now.Stale = standing.Reached(), standing.Warning()

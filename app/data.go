@@ -2,12 +2,14 @@ package app
 
 import (
 	"context"
+	"time"
 
 	"settle.example/settle/app/replication"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/query"
 	"settle.example/settle/marketplace/rooms"
+	"settle.example/settle/marketplace/speakup"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -37,7 +39,7 @@ func connected(rows []query.ComputerRow, status replication.Status) []query.Comp
 }
 
 // Turns returns whom each booking waits for, and which of their computers are connected.
-func (d data) Turns(ctx context.Context, bookings []core.ID) (map[core.ID]rooms.Turn, error) {
+func (d data) Turns(ctx context.Context, bookings []core.ID) (map[core.ID]bookings.Turn, error) {
 	turns, err := d.Store.Turns(ctx, bookings)
 	now := linked(d.status())
 	for id, t := range turns {
@@ -82,4 +84,10 @@ func (d data) Photo(ctx context.Context, id core.BlobID) ([]byte, error) {
 		d.want(id)
 	}
 	return jpeg, err
+}
+
+// concernsWaiting keeps one inbox, so that each count only tries the letters that are new.
+func concernsWaiting(src speakup.Source, now func() time.Time) func(context.Context) (int, error) {
+	inbox := speakup.ForGuardian(src)
+	return func(ctx context.Context) (int, error) { return inbox.Waiting(ctx, core.DateOf(now())) }
 }

@@ -13,18 +13,18 @@ import (
 
 // isInvitation reports whether a file holds an invitation, even one that has expired.
 func isInvitation(path string) bool {
-	if about, err := os.Stat(path); err != nil || !disk.IsOrdinary(about.Mode()) {
+	if about, err := os.Stat(path); err != nil || !disk.IsOrdinaryFile(about.Mode()) {
 		return false
 	}
-	text, _, err := invite.Read(path)
+	text, _, err := invite.ReadFile(path)
 	if err == nil {
 		_, err = identity.ParseInvitation(text)
 	}
 	return err == nil
 }
 
-// invitation returns advice as an error if a file dropped on a member's window is an invitation, else nil.
-func invitation(path, system string) error {
+// adviseOnInvitation returns advice as an error if a file dropped on a member's window is an invitation, else nil.
+func adviseOnInvitation(path, system string) error {
 	if !isInvitation(path) {
 		return nil
 	}

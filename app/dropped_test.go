@@ -43,7 +43,7 @@ func TestAnInvitationOnTheWindowOfAMember(t *testing.T) {
 		{"nothing", filepath.Join(dir, "nothing"), ""},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			err := invitation(c.path, "Surrey")
+			err := adviseOnInvitation(c.path, "Surrey")
 			if (err == nil) != (c.says == "") || err != nil && core.Sentence(err) != c.says {
 				t.Errorf("it says %v, want %q", err, c.says)
 			}

@@ -8,7 +8,7 @@ import (
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/pack"
 )
 
 func TestKeptSchemeDetailsShowWhatChangedMeanwhile(t *testing.T) {
@@ -18,7 +18,7 @@ func TestKeptSchemeDetailsShowWhatChangedMeanwhile(t *testing.T) {
 	d.Put(s)
 	input("Out-of-hours").SetText("+44 1632")
 	for topic, text := range map[string]string{"mailbox": "newer@example.org", "out_of_hours": "+44 1632 960150"} {
-		_, err := d.Do(command.SetWords{Org: "RA2", Topic: topic, Text: text})
+		_, err := d.Do(pack.SetWords{Org: "RA2", Topic: topic, Text: text})
 		expect.NoError(t, err)
 	}
 	uitest.Return(s)

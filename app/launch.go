@@ -32,7 +32,7 @@ func Launch(o *Options) bool {
 		}
 	}
 	o.logFolder = dir
-	desktop.Start(dir, os.Stderr)
+	desktop.StartLog(dir, os.Stderr)
 	if !o.claimOrHandOver(dir) {
 		return false
 	}
@@ -47,7 +47,7 @@ func Launch(o *Options) bool {
 // claimOrHandOver reports whether this process opens a window.
 func (o *Options) claimOrHandOver(dir string) bool {
 	var err error
-	if o.inbox, err = desktop.Claim(dir); err != nil {
+	if o.inbox, err = desktop.ClaimInbox(dir); err != nil {
 		slog.Warn("files opened from outside Settle cannot be passed to this window", slog.Any("error", err))
 	}
 	if o.inbox != nil || err != nil || o.wantsOwnWindow() {
@@ -57,10 +57,10 @@ func (o *Options) claimOrHandOver(dir string) bool {
 		return false // it is running already
 	}
 	yieldForeground()
-	if desktop.Send(dir, o.File, handoverTime) {
+	if desktop.HandOver(dir, o.File, handoverTime) {
 		return false
 	}
-	o.inbox, _ = desktop.Claim(dir) // the other window may have been closing
+	o.inbox, _ = desktop.ClaimInbox(dir) // the other window may have been closing
 	return true
 }
 

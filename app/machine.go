@@ -24,7 +24,7 @@ var _ settings.Machine = machine{}
 
 // WriteLog writes the log, which the demo shares with the data folder.
 func (m machine) WriteLog(w io.Writer) error {
-	return desktop.Export(cmp.Or(m.a.dirAfterDemo, m.a.dir), w)
+	return desktop.ExportLog(cmp.Or(m.a.dirAfterDemo, m.a.dir), w)
 }
 
 // Folder returns where the data is.
@@ -78,19 +78,19 @@ func (m machine) Backup(ctx context.Context, file string, progress func(done, to
 }
 
 // BackupPlan returns the state of automatic backups.
-func (m machine) BackupPlan(ctx context.Context) (computer.Plan, error) {
+func (m machine) BackupPlan(ctx context.Context) (computer.BackupPlan, error) {
 	return backup.Plan(ctx, m.a.store)
 }
 
 // SuggestBackupFolder returns a folder that is likely to suit.
 func (m machine) SuggestBackupFolder() (folder string, local bool) {
-	folder = savefile.ForBackups()
+	folder = savefile.SuggestBackupFolder()
 	return folder, savefile.OnThisComputer(folder)
 }
 
 // UseBackupFolder turns automatic backups on.
 func (m machine) UseBackupFolder(ctx context.Context, folder string) error {
-	return backup.Use(ctx, m.a.store, folder, time.Now())
+	return backup.UseFolder(ctx, m.a.store, folder, time.Now())
 }
 
 // StopBackups turns automatic backups off.

@@ -69,7 +69,7 @@ type owner struct {
 
 // machines names the devices in a status. It omits callers not known as members, which may belong to another system.
 func (n network) machines(ctx context.Context, status replication.Status) ([]sharing.Machine, error) {
-	theMembers, err := n.a.store.Members(ctx)
+	memberRows, err := n.a.store.Members(ctx)
 	if err != nil {
 		return nil, err
 	}
@@ -80,7 +80,7 @@ func (n network) machines(ctx context.Context, status replication.Status) ([]sha
 	names := members.OrgNames{Recorded: orgs}
 	owners := map[core.DeviceID]owner{}
 	var roles core.Roles
-	for _, m := range theMembers {
+	for _, m := range memberRows {
 		if m.This {
 			roles = m.Person.Roles
 		}
@@ -243,10 +243,10 @@ func importSummary(done replication.Imported) string {
 		said = "Some earlier changes are missing. Ask the sender for a new transfer file that includes everything."
 	}
 	if done.Removed {
-		said += " " + computer.FromRemoved
+		said += " " + computer.FileFromRemoved
 	}
 	if done.IsOutdated() {
-		said += " " + computer.FromOutdated
+		said += " " + computer.FileFromOutdated
 	}
 	if done.Faults > 0 {
 		said += " Some changes were not imported because they are not valid."

@@ -18,7 +18,7 @@ func (a *App) watchInbox() (stop func()) {
 	var watching sync.WaitGroup
 	if a.o.inbox != nil {
 		watching.Go(func() {
-			a.o.inbox.Watch(ctx, func(file desktop.File) { a.work.Deliver(func() { a.receive(file) }) })
+			a.o.inbox.Watch(ctx, func(file desktop.OpenedFile) { a.work.Deliver(func() { a.receive(file) }) })
 		})
 	}
 	return func() {
@@ -28,7 +28,7 @@ func (a *App) watchInbox() (stop func()) {
 }
 
 // receive brings the window to the front and opens the file, if there is one.
-func (a *App) receive(file desktop.File) {
+func (a *App) receive(file desktop.OpenedFile) {
 	a.raise()
 	if file.Path != "" {
 		a.files = append(a.files, file)
@@ -70,7 +70,7 @@ func (a *App) openFiles() {
 		a.files = nil
 	case a.startPage != nil:
 		// A transfer file is only of use after joining, so it is kept until then.
-		isInvitation := func(f desktop.File) bool { return !f.Transfer }
+		isInvitation := func(f desktop.OpenedFile) bool { return !f.Transfer }
 		shown := a.files[max(0, slices.IndexFunc(a.files, isInvitation))]
 		if !a.startPage.Busy() && (!shown.Transfer || !a.startPage.Invited()) {
 			a.startPage.Open(shown.Path)
@@ -108,7 +108,7 @@ func (a *App) offerRejoin(path string) {
 		if needs, err := a.store.NeedsInvitation(ctx); err != nil || needs {
 			return struct{}{}, err
 		}
-		return struct{}{}, invitation(path, system)
+		return struct{}{}, adviseOnInvitation(path, system)
 	}, func(_ struct{}, err error) {
 		if err != nil {
 			shell.Fail(err)

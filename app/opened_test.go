@@ -20,7 +20,7 @@ import (
 )
 
 // inviteByFile saves an invitation and its transfer file, under names that do not tell which is which.
-func (d *theDesktop) inviteByFile() (invitation, transfer desktop.File) {
+func (d *theDesktop) inviteByFile() (invitation, transfer desktop.OpenedFile) {
 	d.t.Helper()
 	p := peopleData{data{Store: d.outside, status: func() replication.Status { return replication.Status{} }}}
 	i, err := p.Invitation(d.t.Context(), members.InvitePerson{Name: "Tom Price", Org: "RA2", Roles: core.RoleLead}, nil)
@@ -29,7 +29,7 @@ func (d *theDesktop) inviteByFile() (invitation, transfer desktop.File) {
 	expect.NoError(d.t, i.Save(d.t.Context(), first, "", nil))
 	_, err = i.Bundle(d.t.Context(), second, nil)
 	expect.NoError(d.t, err)
-	return desktop.Identify(first), desktop.Identify(second)
+	return desktop.IdentifyFile(first), desktop.IdentifyFile(second)
 }
 
 // press presses a button on the page, or in the dialog over it.

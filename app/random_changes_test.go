@@ -138,7 +138,7 @@ func (u *randomUser) loseAccess() {
 	u.round++
 	u.explore(ui.To(ui.PageSharing), func() bool { return !u.t.Failed() })
 	if !u.demo {
-		u.receive(desktop.Identify(filepath.Join(u.home, "invitation.settle")))
+		u.receive(desktop.IdentifyFile(filepath.Join(u.home, "invitation.settle")))
 		u.useFor(50)
 	}
 }

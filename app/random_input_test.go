@@ -16,7 +16,7 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace/query"
+	"settle.example/settle/marketplace/computer"
 )
 
 var (
@@ -299,10 +299,10 @@ func (u *randomUser) fromTheDesktop() {
 		u.event(u.closeWindow)
 	case n == 2 && u.shell != nil:
 		u.trail.add("hear that the clock is wrong")
-		u.shell.Share(ui.Sharing{Linked: 1, Clock: query.ClockOff{Ahead: 48 * time.Hour}}, u.now())
+		u.shell.Share(ui.Sharing{Linked: 1, Clock: computer.ClockOff{Ahead: 48 * time.Hour}}, u.now())
 	case n == 1 && !u.demo:
 		u.trail.add("open %s", filepath.Base(file))
-		u.event(func() { u.receive(desktop.Identify(file)) })
+		u.event(func() { u.receive(desktop.IdentifyFile(file)) })
 	default:
 		u.trail.add("drop %s", filepath.Base(file))
 		u.event(func() { u.window.(*randomWindow).dropped(fyne.Position{}, []fyne.URI{storage.NewFileURI(file)}) })

@@ -192,7 +192,7 @@ func (u *randomUser) returnToStart() {
 	u.expireCaches()
 	if u.round++; u.round%4 == 0 {
 		u.trail.add("open invitation.settle")
-		u.receive(desktop.Identify(filepath.Join(u.home, "invitation.settle")))
+		u.receive(desktop.IdentifyFile(filepath.Join(u.home, "invitation.settle")))
 		u.settle()
 		u.key(fyne.KeyReturn)
 	}

@@ -5,7 +5,6 @@ import (
 
 	"settle.example/settle/app/screen/arrival"
 	"settle.example/settle/app/screen/arrivallist"
-	"settle.example/settle/app/screen/assessments"
 	"settle.example/settle/app/screen/booking"
 	"settle.example/settle/app/screen/bookinglist"
 	"settle.example/settle/app/screen/callsheet"
@@ -13,6 +12,7 @@ import (
 	"settle.example/settle/app/screen/concerns"
 	"settle.example/settle/app/screen/directoryscreen"
 	"settle.example/settle/app/screen/find"
+	"settle.example/settle/app/screen/findbeds"
 	"settle.example/settle/app/screen/firstrun"
 	"settle.example/settle/app/screen/home"
 	"settle.example/settle/app/screen/importer"
@@ -24,13 +24,13 @@ import (
 	"settle.example/settle/app/screen/packscreen"
 	"settle.example/settle/app/screen/payments"
 	"settle.example/settle/app/screen/people"
-	"settle.example/settle/app/screen/placeall"
+	"settle.example/settle/app/screen/progressreport"
 	"settle.example/settle/app/screen/room"
 	"settle.example/settle/app/screen/scheme"
 	"settle.example/settle/app/screen/settings"
 	"settle.example/settle/app/screen/sharing"
 	"settle.example/settle/app/screen/steps"
-	"settle.example/settle/app/screen/welcome"
+	"settle.example/settle/app/screen/volunteering"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace/core"
@@ -52,7 +52,7 @@ func (a *App) screens() map[ui.Page]ui.Maker {
 		ui.PageListRoom: func(d ui.Desk, r ui.Route) ui.Screen { return a.listRoom(d, seen, r) },
 		ui.PageMyRooms:  func(d ui.Desk, r ui.Route) ui.Screen { return myrooms.New(d, seen, r) },
 		ui.PageBookings: func(d ui.Desk, r ui.Route) ui.Screen { return bookinglist.New(d, seen, r) },
-		ui.PageWelcome:  func(d ui.Desk, r ui.Route) ui.Screen { return welcome.New(d, seen, r) },
+		ui.PageWelcome:  func(d ui.Desk, r ui.Route) ui.Screen { return volunteering.New(d, seen, r) },
 		ui.PageMatch:    func(d ui.Desk, r ui.Route) ui.Screen { return matching.New(d, seen, r) },
 		ui.PageOffer:    func(d ui.Desk, r ui.Route) ui.Screen { return offer.New(d, seen, r) },
 		ui.PageBooking:  func(d ui.Desk, r ui.Route) ui.Screen { return booking.New(d, seen, r) },
@@ -62,10 +62,10 @@ func (a *App) screens() map[ui.Page]ui.Maker {
 		ui.PagePacks:    func(d ui.Desk, r ui.Route) ui.Screen { return packscreen.NewCohort(d, seen, r) },
 		ui.PageWords:    func(d ui.Desk, r ui.Route) ui.Screen { return packscreen.NewWords(d, seen, r) },
 		ui.PageSteps:    func(d ui.Desk, r ui.Route) ui.Screen { return steps.New(d, seen, r) },
-		ui.PageCohort:   func(d ui.Desk, r ui.Route) ui.Screen { return placeall.New(d, a.store, r) },
+		ui.PageCohort:   func(d ui.Desk, r ui.Route) ui.Screen { return findbeds.New(d, a.store, r) },
 		ui.PageImport:   func(d ui.Desk, r ui.Route) ui.Screen { return importer.New(d, peopleData{seen}, r) },
 		ui.PageNights:   func(d ui.Desk, r ui.Route) ui.Screen { return nightsreport.New(d, seen, r) },
-		ui.PageProgress: func(d ui.Desk, r ui.Route) ui.Screen { return assessments.New(d, a.store, r) },
+		ui.PageProgress: func(d ui.Desk, r ui.Route) ui.Screen { return progressreport.New(d, a.store, r) },
 		ui.PagePeople: func(d ui.Desk, r ui.Route) ui.Screen {
 			return people.New(d, peoplePage{peopleData{seen}, network{a}}, r)
 		},
@@ -89,5 +89,5 @@ func (a *App) listRoom(d ui.Desk, seen data, r ui.Route) ui.Screen {
 
 // homePage gives Home the cards of a host and a volunteer, because screens do not import one another.
 func homePage(d ui.Desk, seen data, r ui.Route) ui.Screen {
-	return home.New(d, seen, r, myrooms.Section(d, seen), welcome.Section(d, seen))
+	return home.New(d, seen, r, myrooms.Section(d, seen), volunteering.Section(d, seen))
 }

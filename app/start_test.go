@@ -18,6 +18,7 @@ import (
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/pack"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/marketplace/today"
 )
@@ -78,7 +79,7 @@ func TestOnePageRecordsTheSchemesDetails(t *testing.T) {
 	d.Put(scheme.New(d, source, ui.To(ui.PageScheme)))
 	uitest.Lacks(t, d.Page(), "Guardian’s phone number", "Your work phone number")
 	expect.Equal(t, control("Work email").(*xwidget.TextField).Text(), "nhs.net")
-	_, err = d.Do(command.SetWords{Org: "RA2", Topic: "mailbox", Text: "newer@example.org"})
+	_, err = d.Do(pack.SetWords{Org: "RA2", Topic: "mailbox", Text: "newer@example.org"})
 	expect.NoError(t, err)
 	save(nil)
 	words, err := source.Words(t.Context(), "RA2")
@@ -89,7 +90,7 @@ func TestOnePageRecordsTheSchemesDetails(t *testing.T) {
 func TestTheNoteForITIsAllThatTheComputerNeeds(t *testing.T) {
 	d, source := alone(t)
 	show := func(r ui.Route) { d.Put(people.New(d, peoplePage{peopleData: peopleData{source}}, r)) }
-	_, err := d.Do(command.SetWords{Org: "RA2", Topic: "mailbox", Text: "team@example.org"})
+	_, err := d.Do(pack.SetWords{Org: "RA2", Topic: "mailbox", Text: "team@example.org"})
 	expect.NoError(t, err)
 	d.Pick = filepath.Join(t.TempDir(), "note.txt")
 	show(ui.AlwaysOnComputer())
@@ -98,7 +99,7 @@ func TestTheNoteForITIsAllThatTheComputerNeeds(t *testing.T) {
 	expect.NoError(t, err)
 	expect.Lacks(t, string(note), "take part")
 	expect.Contains(t, string(note), "SchemeEmail=team@example.org")
-	expect.Equal(t, isInvitation(d.Pick) && !desktop.Identify(d.Pick).Transfer, true)
+	expect.Equal(t, isInvitation(d.Pick) && !desktop.IdentifyFile(d.Pick).Transfer, true)
 
 	for _, view := range []string{"people", "approvals"} {
 		show(ui.To(ui.PagePeople).Set("view", view))

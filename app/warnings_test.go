@@ -171,7 +171,7 @@ func TestEveryWarningReachesItsReadersAndNobodyElse(t *testing.T) {
 	} {
 		check := func(open bool) {
 			for place, said := range h.everything(h.lea) {
-				shown := strings.Contains(said, c.words) || strings.HasPrefix(place, "tag") && strings.Contains(said, standing.WarningsTag)
+				shown := strings.Contains(said, c.words) || strings.HasPrefix(place, "tag") && strings.Contains(said, standing.WarningLabel)
 				wanted := open && slices.ContainsFunc(c.on, func(prefix string) bool { return strings.HasPrefix(place, prefix) })
 				if shown != wanted && !strings.Contains(said, c.words+" (filed by mistake)") {
 					t.Errorf("%q on %s: shown is %t, and open is %t\n%s", c.words, place, shown, open, said)

@@ -27,7 +27,7 @@ func TestWhatBundlesAndKeysCameTo(t *testing.T) {
 		"parts":                   {summary(replication.Imported{NewParts: 2}), "Imported details that were missing from 2 changes."},
 		"a part that fails":       {summary(worse), "Imported 1,204 changes and 1 photo. Some changes were not imported because they are not valid."},
 		"a copied disk":           {summary(replication.Imported{New: 1, Forks: 1}), "Imported 1 change. Another computer’s data appears to have been copied. That computer will send its recent changes again, so you do not need to do anything."},
-		"from an earlier version": {importSummary(earlier), "Imported 1,204 changes and 1 photo. " + computer.FromOutdated},
+		"from an earlier version": {importSummary(earlier), "Imported 1,204 changes and 1 photo. " + computer.FileFromOutdated},
 		"saved":                   {exportSummary(replication.Contents{Entries: 18_353, Photos: 40}, "/media/stick/a.bundle"), "Saved 18,353 changes and 40 photos in a.bundle."},
 		"a new key":               {reissueSummary(0, 0), "This computer now has a new security key."},
 		"written again":           {reissueSummary(3, 1), "This computer now has a new security key. 3 changes that you had not shared yet have been kept. 1 change could not be kept. Check your most recent work."},

@@ -32,3 +32,8 @@ func (r *Reference) LanguageNames(codes ...string) string {
 	}
 	return strings.Join(names, ", ")
 }
+
+// ShortOrgName returns an organisation's name for lists, without the ending that all trusts share.
+func ShortOrgName(name string) string {
+	return strings.TrimSuffix(strings.TrimSuffix(name, " NHS Foundation Trust"), " NHS Trust")
+}

@@ -16,8 +16,8 @@ const (
 	minLon, maxLon = -9.0, 2.0
 )
 
-// OutcodeCentre is a postcode district with its centre.
-type OutcodeCentre struct {
+// outcodeCentre is a postcode district with its centre.
+type outcodeCentre struct {
 	Outcode  string // as "GU2"
 	Lat, Lon float64
 	Town     string // the town, or the county where no town is known
@@ -37,14 +37,14 @@ func (r *Reference) OutcodeTown(outcode string) (town string, ok bool) {
 }
 
 // outcode finds the district of an outcode or postcode.
-func (r *Reference) outcode(s string) (OutcodeCentre, bool) {
+func (r *Reference) outcode(s string) (outcodeCentre, bool) {
 	code, ok := Outcode(s)
 	if !ok {
-		return OutcodeCentre{}, false
+		return outcodeCentre{}, false
 	}
 	i, ok := r.outcodeAt[code]
 	if !ok {
-		return OutcodeCentre{}, false
+		return outcodeCentre{}, false
 	}
 	return r.outcodes[i], true
 }
@@ -80,9 +80,9 @@ func postcodeArea(s string) string {
 
 // readOutcodes fills outcodes and outcodeAt.
 func (r *Reference) readOutcodes(t *table) {
-	r.outcodes, r.outcodeAt = make([]OutcodeCentre, 0, len(t.rows)), make(map[string]int, len(t.rows))
+	r.outcodes, r.outcodeAt = make([]outcodeCentre, 0, len(t.rows)), make(map[string]int, len(t.rows))
 	for _, x := range t.rows {
-		c := OutcodeCentre{Outcode: strings.ToUpper(x.text("outcode")), Town: x.text("town")}
+		c := outcodeCentre{Outcode: strings.ToUpper(x.text("outcode")), Town: x.text("town")}
 		if c.Outcode != "" && !isOutcode(c.Outcode) {
 			x.bad("outcode", "%q is not valid. Enter the first part of a postcode, like GU2", clip(c.Outcode))
 			continue

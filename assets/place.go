@@ -122,16 +122,16 @@ func sitePlace(s Site) Place {
 	return Place{Kind: PlaceSite, Code: s.Code, Name: s.Name, Lat: s.Lat, Lon: s.Lon}
 }
 
-func outcodePlace(c OutcodeCentre) Place {
+func outcodePlace(c outcodeCentre) Place {
 	return Place{Kind: PlaceOutcode, Code: c.Outcode, Name: c.Town, Lat: c.Lat, Lon: c.Lon}
 }
 
 // townPlaces makes a place of each town: its districts within one postcode
 // area, at the centre of the one nearest to their middle. Towns of one name in
 // several postcode areas carry the area's letters, as "Newport (PO)".
-func townPlaces(outcodes []OutcodeCentre) []namedPlace {
+func townPlaces(outcodes []outcodeCentre) []namedPlace {
 	type key struct{ town, area string }
-	groups := make(map[key][]OutcodeCentre)
+	groups := make(map[key][]outcodeCentre)
 	var order []key
 	areas := make(map[string]int)
 	for _, c := range outcodes {
@@ -158,7 +158,7 @@ func townPlaces(outcodes []OutcodeCentre) []namedPlace {
 }
 
 // middleOf returns the district nearest to the mean position of all.
-func middleOf(list []OutcodeCentre) OutcodeCentre {
+func middleOf(list []outcodeCentre) outcodeCentre {
 	var lat, lon float64
 	for _, c := range list {
 		lat += c.Lat / float64(len(list))

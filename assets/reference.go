@@ -28,7 +28,7 @@ type Reference struct {
 	organisations []Organisation
 	sites         []Site
 	airports      []Airport
-	outcodes      []OutcodeCentre
+	outcodes      []outcodeCentre
 	rents         []AreaRent           // by area, then by date
 	guesses       map[string]AreaGuess // by outcode
 	areas         []string             // sorted

@@ -12,7 +12,7 @@ func (r *Reference) TownsAround(lat, lon, km float64) []Place {
 	const kmADegree = 111.2
 	northSouth := km / kmADegree
 	eastWest := northSouth / math.Cos(lat*math.Pi/180)
-	var near []OutcodeCentre
+	var near []outcodeCentre
 	for _, c := range r.outcodes {
 		if math.Abs(c.Lat-lat) <= northSouth && math.Abs(c.Lon-lon) <= eastWest && !isCounty(c.Town) {
 			near = append(near, c)

@@ -66,7 +66,7 @@ func explain(folder string, err error) error {
 	}
 	advice := "The folder is not responding. Check your connection, or choose another folder."
 	if !errors.Is(err, os.ErrDeadlineExceeded) { // looking at such a folder would hang too
-		advice = disk.In(folder, err)
+		advice = disk.CannotSaveIn(folder, err)
 	}
 	e := core.Errorf(core.Unavailable, "Settle cannot save a backup in %s. %s", folder, advice)
 	e.Err = err
@@ -98,7 +98,7 @@ func copyFile(s *sqlite.Store, from, to string, alive func() error) error {
 		_ = os.Remove(out.Name()) // tidy tries again
 		return err
 	}
-	return disk.Retry(out.Name(), to)
+	return disk.Rename(out.Name(), to)
 }
 
 func fill(out *os.File, from string, alive func() error) (err error) {
@@ -117,7 +117,7 @@ func fill(out *os.File, from string, alive func() error) (err error) {
 
 // tidy deletes this computer's unfinished files in a folder, and the surplus ones. It forgets those that have gone,
 // and records whether the folder is synced or local, which can change after it is chosen.
-func tidy(ctx context.Context, p *computer.Plan, folder string, surplus []string) error {
+func tidy(ctx context.Context, p *computer.BackupPlan, folder string, surplus []string) error {
 	files := slices.Clone(p.Files) // abandoned work must not touch the plan
 	var undeleted error
 	var isSynced, isLocal bool
@@ -125,7 +125,7 @@ func tidy(ctx context.Context, p *computer.Plan, folder string, surplus []string
 		if _, err := os.Stat(folder); err != nil {
 			return err
 		}
-		isSynced, isLocal = disk.By(folder) != "", savefile.OnThisComputer(folder)
+		isSynced, isLocal = disk.SyncedBy(folder) != "", savefile.OnThisComputer(folder)
 		for i, file := range slices.Backward(files) {
 			if filepath.Dir(file) != folder || alive() != nil {
 				continue

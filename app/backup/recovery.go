@@ -24,10 +24,10 @@ func MoveRecovery(ctx context.Context, s *sqlite.Store, folder string) (string, 
 		return "", err
 	case savefile.Within(folder, s.Dir()):
 		risk = "In Settle’s data folder, the recovery file would be lost with this computer."
-	case savefile.IsShared(ctx, s, folder):
+	case savefile.InSharedFolder(ctx, s, folder):
 		risk = "In the shared folder, any member could use the recovery file to read everything."
-	case disk.By(folder) == disk.Library:
-		risk = disk.RecoveryRisk(folder)
+	case disk.SyncedBy(folder) == disk.TeamLibrary:
+		risk = disk.RecoveryFileRisk(folder)
 	case hasBackups(folder):
 		risk = "This folder has your backups. Anyone who found the recovery file with them could read everything."
 	default:
@@ -38,8 +38,8 @@ func MoveRecovery(ctx context.Context, s *sqlite.Store, folder string) (string, 
 }
 
 func hasBackups(folder string) bool {
-	_, err := os.Stat(filepath.Join(folder, computer.Subfolder))
-	return err == nil || filepath.Base(folder) == computer.Subfolder
+	_, err := os.Stat(filepath.Join(folder, computer.BackupSubfolder))
+	return err == nil || filepath.Base(folder) == computer.BackupSubfolder
 }
 
 // saveRecovery succeeds only if the copy is readable in full. It never replaces a different file.

@@ -38,7 +38,7 @@ func TestTheRecoveryFileOnlyMovesSomewhereSafe(t *testing.T) {
 	content, err := os.ReadFile(moved)
 	expect.NoError(t, err)
 	expect.Equal(t, content, ours)
-	expect.Equal(t, l.Recovery(), computer.Recovery{})
+	expect.Equal(t, l.Recovery(), computer.RecoveryFile{})
 }
 
 // passwordStore is a [sqlite.Vault].

@@ -11,20 +11,20 @@ func (s *stage) commutes() {
 	const royalSurrey, eastSurrey, stPeters = "RA201", "RTP04", "RTK01"
 	s.on(-20, 12, func() error {
 		var all []command.Command
-		state := func(site, by string, minutes int, theRooms ...string) {
+		state := func(site, by string, minutes int, keys ...string) {
 			journey := core.Commute{Site: site, By: by, Minutes: minutes}
-			for _, key := range theRooms {
+			for _, key := range keys {
 				all = append(all, rooms.StateCommute{Room: s.rooms[key].id, Commute: journey})
 			}
 		}
-		state(royalSurrey, rooms.Walk, 5, "tannery", "tannery2", "gardenview", "gardenview2", "gardenview3")
-		state(royalSurrey, rooms.Walk, 10, "stag1", "stag2", "stag3", "stag4", "stag5")
-		state(royalSurrey, rooms.Bus, 25, "attic", "lark", "orchard")
-		state(royalSurrey, rooms.Train, 45, "weyside", "weyside2")
-		state(eastSurrey, rooms.Walk, 5, "canada", "canada2")
-		state(eastSurrey, rooms.Bus, 20, "colliers", "colliers2", "heath")
-		state(stPeters, rooms.Walk, 5, "holloway", "abbey", "abbey2", "abbey3")
-		state(stPeters, rooms.Bus, 15, "ferry", "crouch", "crouch2")
+		state(royalSurrey, rooms.TravelWalk, 5, "tannery", "tannery2", "gardenview", "gardenview2", "gardenview3")
+		state(royalSurrey, rooms.TravelWalk, 10, "stag1", "stag2", "stag3", "stag4", "stag5")
+		state(royalSurrey, rooms.TravelBus, 25, "attic", "lark", "orchard")
+		state(royalSurrey, rooms.TravelTrain, 45, "weyside", "weyside2")
+		state(eastSurrey, rooms.TravelWalk, 5, "canada", "canada2")
+		state(eastSurrey, rooms.TravelBus, 20, "colliers", "colliers2", "heath")
+		state(stPeters, rooms.TravelWalk, 5, "holloway", "abbey", "abbey2", "abbey3")
+		state(stPeters, rooms.TravelBus, 15, "ferry", "crouch", "crouch2")
 		_, err := s.founder.do(s.ctx, all...)
 		return err
 	})

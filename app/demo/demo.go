@@ -120,7 +120,7 @@ func moveInto(dir, from string) error {
 		return cmp.Compare(strings.Count(a.Name(), ".db"), strings.Count(b.Name(), ".db"))
 	})
 	for _, e := range entries {
-		if err := disk.Retry(filepath.Join(from, e.Name()), filepath.Join(dir, e.Name())); err != nil {
+		if err := disk.Rename(filepath.Join(from, e.Name()), filepath.Join(dir, e.Name())); err != nil {
 			return err
 		}
 	}

@@ -31,7 +31,7 @@ func TestDemoIsALivedInSystem(t *testing.T) {
 	expect.NoError(t, err)
 	expect.Equal(t, me.Rehearsal, true)
 	expect.Equal(t, me.Roles.Has(core.RoleCoordinator), true)
-	nights, err := s.Nights(ctx, nights.NightsFilter{})
+	nights, err := s.Nights(ctx, nights.Filter{})
 	expect.NoError(t, err)
 	expect.Len(t, nights, 1)
 	expect.AtLeast(t, nights[0].Nights, 112)

@@ -88,9 +88,9 @@ func chartFor(t *testing.T, s *sqlite.Store, name string) ([]bookings.RoomHit, b
 	expect.NoError(t, err)
 	guest := &guests[0]
 	nights := core.Range{From: guest.At.Date(), To: guest.At.Date() + core.Date(guest.Nights)}
-	choice, err := s.RoomChoice(t.Context(), bookings.For(ref, guest, nights))
+	choice, err := s.RoomChoice(t.Context(), bookings.SearchFor(ref, guest, nights))
 	expect.NoError(t, err)
-	bookings.Sort(choice.Hits, guest.Needs)
+	bookings.SortHits(choice.Hits, guest.Needs)
 	return choice.Hits, bookings.RequestBooking{Arrivals: []core.ID{guest.Arrival}, Dates: nights}
 }
 

@@ -9,9 +9,9 @@ import (
 // pastHelp gives earlier cohorts pickups and buddies, so that a shared report of help has more than stars.
 func (s *stage) pastHelp() {
 	const opened, closed = -345, -256 // less than core.OfferLasts apart
-	theVolunteers := []struct{ name, org string }{{"Daniel Osei", "RA2"}, {"Ruth Hanley", "RTP"}}
+	helpers := []struct{ name, org string }{{"Daniel Osei", "RA2"}, {"Ruth Hanley", "RTP"}}
 	offers := map[string]core.ID{}
-	for _, v := range theVolunteers {
+	for _, v := range helpers {
 		s.on(opened, 18, func() error { return s.volunteer(v.name, v.org) })
 		for _, kind := range []core.OfferKind{core.OfferPickup, core.OfferBuddy} {
 			key := v.name + kind.String()
@@ -32,7 +32,7 @@ func (s *stage) pastHelp() {
 			continue
 		}
 		for i, person := range c.people {
-			name := theVolunteers[i%len(theVolunteers)].name
+			name := helpers[i%len(helpers)].name
 			pickup := demoPairing{guest: nameIn(person), asked: c.day - 5, answer: core.PairingAccepted}
 			buddy := pickup
 			pickup.offer, pickup.end, pickup.ended = name+core.OfferPickup.String(), core.PairingDone, c.day+1

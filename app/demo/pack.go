@@ -46,12 +46,12 @@ func (s *stage) sendPacks() {
 func (s *stage) safetyContacts() {
 	s.on(firstDay, 13, func() error {
 		_, err := s.founder.store.Do(s.ctx, command.Batch{Commands: []command.Command{
-			command.SetWords{Topic: "out_of_hours", Text: "The on-call manager for international staff, +44 1632 960150"},
-			command.SetWords{Topic: "safeguarding", Text: "Adult safeguarding team: 01632 960151, at any time"},
-			command.SetWords{Org: founderOrg, Topic: "mailbox", Text: "recruitment@example.org"},
-			command.SetWords{Org: "RTK", Topic: "mailbox", Text: "international.team@example.org"},
-			command.SetWords{Org: founderOrg, Topic: "out_of_hours", Text: "The hospital’s site manager, +44 1632 960152"},
-			command.SetWords{
+			pack.SetWords{Topic: "out_of_hours", Text: "The on-call manager for international staff, +44 1632 960150"},
+			pack.SetWords{Topic: "safeguarding", Text: "Adult safeguarding team: 01632 960151, at any time"},
+			pack.SetWords{Org: founderOrg, Topic: "mailbox", Text: "recruitment@example.org"},
+			pack.SetWords{Org: "RTK", Topic: "mailbox", Text: "international.team@example.org"},
+			pack.SetWords{Org: founderOrg, Topic: "out_of_hours", Text: "The hospital’s site manager, +44 1632 960152"},
+			pack.SetWords{
 				Org: founderOrg, Topic: "safeguarding",
 				Text: "Safeguarding team: 01632 960153, Monday to Friday, 8am to 6pm. At other times, call 01632 960152.",
 			},

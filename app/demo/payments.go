@@ -26,7 +26,7 @@ func (s *stage) payHosts(org string) error {
 	}
 	lastMonth := core.DateOf(s.today.Time().AddDate(0, -1, 1-s.today.Time().Day()))
 	months, _ := books.Review()
-	months = months.Where(func(m payment.RentpaidMonth) bool { return m.First < lastMonth })
+	months = months.Where(func(m payment.MonthProgress) bool { return m.First < lastMonth })
 	if len(months) == 0 {
 		return nil
 	}

@@ -89,8 +89,8 @@ func (s *stage) houses() error {
 
 // host schedules a host's home and rooms. A lead records them for a host who has only a phone.
 func (s *stage) host(h demoHost, phone string) {
-	theRooms := s.roomsOf(h.name)
-	by, allowance := hostOf(theRooms[0]), core.AllowanceFull
+	own := s.roomsOf(h.name)
+	by, allowance := hostOf(own[0]), core.AllowanceFull
 	if h.shared {
 		allowance = core.AllowanceShared
 	}
@@ -99,7 +99,7 @@ func (s *stage) host(h demoHost, phone string) {
 	s.act(firstDay+1, 10, by, func() command.Command {
 		return rooms.AddHome{For: s.persons[h.name], LodgerLimit: h.lodgers, Allowance: allowance, Address: h.address}
 	}, func(id core.ID) { home = id })
-	for _, r := range theRooms {
+	for _, r := range own {
 		s.act(firstDay+1, 11, by, func() command.Command {
 			r.home = home
 			r.listed = s.facts(r)
@@ -122,4 +122,21 @@ func (s *stage) roomsOf(host string) []*demoRoom {
 		}
 	}
 	return mine
+}
+
+// volunteer records a person who has no computer of their own, once.
+func (s *stage) volunteer(name, org string) error {
+	return s.member(name, org, core.RoleVolunteer)
+}
+
+// member is volunteer for any role.
+func (s *stage) member(name, org string, roles core.Roles) error {
+	if _, ok := s.persons[name]; ok {
+		return nil
+	}
+	receipt, err := s.founder.store.Do(s.ctx, members.InvitePerson{Name: name, Org: org, Roles: roles})
+	if err == nil {
+		s.persons[name] = core.PersonOf(receipt.Refs[0])
+	}
+	return err
 }

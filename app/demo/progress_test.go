@@ -9,7 +9,6 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/internal/test/pdftest"
 	"settle.example/settle/marketplace/arrivals/support"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/guests"
@@ -50,7 +49,7 @@ func believableStory(t *testing.T, s *sqlite.Store) {
 	for _, a := range arrivals {
 		budgets[a.Arrival] = a.Budget
 	}
-	stays, err := s.Stays(ctx, nights.NightsFilter{})
+	stays, err := s.Stays(ctx, nights.Filter{})
 	expect.NoError(t, err)
 	for _, stay := range stays {
 		expect.AtMost(t, stay.Week, budgets[stay.Persons[0]], stay.Guest)
@@ -76,6 +75,6 @@ func shortPaper(t *testing.T, s *sqlite.Store) {
 		expect.Lacks(t, fmt.Sprint(paper.Sections), "too few rooms")
 		var pdf strings.Builder
 		expect.NoError(t, report.WritePDF(&pdf, paper))
-		expect.AtMost(t, len(pdftest.Pages(t, pdf.String())), 5)
+		expect.AtMost(t, len(expect.PDFPages(t, pdf.String())), 5)
 	}
 }

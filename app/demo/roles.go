@@ -108,7 +108,7 @@ func (s *stage) copyToRoles() error {
 // keepRoles moves the closed stores into the founder's folder.
 func keepRoles(scene string) error {
 	for _, r := range demoRoles {
-		if err := disk.Retry(filepath.Join(scene, r.name), filepath.Join(scene, "founder", r.folder)); err != nil {
+		if err := disk.Rename(filepath.Join(scene, r.name), filepath.Join(scene, "founder", r.folder)); err != nil {
 			return err
 		}
 	}

@@ -3,7 +3,6 @@ package demo
 import (
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/volunteers"
 )
 
@@ -150,21 +149,4 @@ func (s *stage) pair(p *demoPairing, offers map[string]core.ID) {
 // founderActs schedules a command of the founder.
 func (s *stage) founderActs(day, hour int, command func() command.Command, began func(core.ID)) {
 	s.act(day, hour, founderName, command, began)
-}
-
-// volunteer records a person who has no computer of their own, once.
-func (s *stage) volunteer(name, org string) error {
-	return s.member(name, org, core.RoleVolunteer)
-}
-
-// member is volunteer for any role.
-func (s *stage) member(name, org string, roles core.Roles) error {
-	if _, ok := s.persons[name]; ok {
-		return nil
-	}
-	receipt, err := s.founder.store.Do(s.ctx, members.InvitePerson{Name: name, Org: org, Roles: roles})
-	if err == nil {
-		s.persons[name] = core.PersonOf(receipt.Refs[0])
-	}
-	return err
 }

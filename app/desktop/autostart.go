@@ -1,12 +1,12 @@
 package desktop
 
-// Enabled reports whether this command starts at log-on: by the Run key on Windows, and by XDG autostart on Linux.
-func Enabled(command []string) bool { return starts(read(), command) }
+// StartsAtLogOn reports whether this command starts at log-on: by the Run key on Windows, and by XDG autostart on Linux.
+func StartsAtLogOn(command []string) bool { return entryStarts(readAutostart(), command) }
 
-// Set adds or removes the entry. There is one for each user.
-func Set(command []string, on bool) error {
+// SetStartAtLogOn adds or removes the entry. There is one for each user.
+func SetStartAtLogOn(command []string, on bool) error {
 	if !on {
-		return remove()
+		return removeAutostart()
 	}
-	return write(entry(command))
+	return writeAutostart(autostartEntry(command))
 }

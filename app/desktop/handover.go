@@ -27,35 +27,35 @@ const (
 	openSuffix = ".open" // the marker of a file; without a copy, the file could not be read
 	showSuffix = ".show" // the marker of a start without a file
 
-	pause        = 50 * time.Millisecond // lets the other process finish with the marker
-	pollInterval = 2 * time.Second       // in case the system does not report a change
-	keptFor      = time.Hour
+	markerPause       = 50 * time.Millisecond // lets the other process finish with the marker
+	inboxPollInterval = 2 * time.Second       // in case the system does not report a change
+	keptFor           = time.Hour
 
 	transferPrefix = "age-encryption.org/"
 	maxOtherSize   = 64 << 10 // more than any invitation without records
 )
 
-// File is a file that somebody opened with Settle. The zero value only asks for the window.
-type File struct {
+// OpenedFile is a file that somebody opened with Settle. The zero value only asks for the window.
+type OpenedFile struct {
 	Path     string
 	Transfer bool // it is a transfer file; anything else is read as an invitation
 }
 
-// Identify tells a transfer file by its content, whatever it is called.
-func Identify(path string) File {
+// IdentifyFile tells a transfer file by its content, whatever it is called.
+func IdentifyFile(path string) OpenedFile {
 	f, err := openRegular(path)
 	if err != nil {
-		return File{Path: path} // whoever reads it reports the error
+		return OpenedFile{Path: path} // whoever reads it reports the error
 	}
 	defer func() { _ = f.Close() }() // it was only read
 	start := make([]byte, len(transferPrefix))
 	_, err = io.ReadFull(f, start)
-	return File{Path: path, Transfer: err == nil && string(start) == transferPrefix}
+	return OpenedFile{Path: path, Transfer: err == nil && string(start) == transferPrefix}
 }
 
 // openRegular refuses a folder, and a pipe that would never end.
 func openRegular(path string) (*os.File, error) {
-	if info, err := os.Stat(path); err != nil || !disk.IsOrdinary(info.Mode()) {
+	if info, err := os.Stat(path); err != nil || !disk.IsOrdinaryFile(info.Mode()) {
 		return nil, errors.Join(err, os.ErrInvalid)
 	}
 	return os.Open(path)
@@ -73,8 +73,8 @@ type Inbox struct {
 	copies  []string
 }
 
-// Claim returns the inbox of a data folder, or nil if another process holds it.
-func Claim(data string) (*Inbox, error) {
+// ClaimInbox returns the inbox of a data folder, or nil if another process holds it.
+func ClaimInbox(data string) (*Inbox, error) {
 	dir := filepath.Join(data, inboxName)
 	if err := os.MkdirAll(dir, 0o700); err != nil {
 		return nil, err
@@ -83,11 +83,11 @@ func Claim(data string) (*Inbox, error) {
 	if !ok {
 		return nil, err
 	}
-	return &Inbox{dir: dir, poll: pollInterval, release: release}, nil
+	return &Inbox{dir: dir, poll: inboxPollInterval, release: release}, nil
 }
 
 // Watch passes each request to opened until ctx ends. It then deletes its copies and gives up the inbox.
-func (in *Inbox) Watch(ctx context.Context, opened func(File)) {
+func (in *Inbox) Watch(ctx context.Context, opened func(OpenedFile)) {
 	defer in.release()
 	var changes <-chan fsnotify.Event
 	var missed <-chan error
@@ -101,7 +101,7 @@ func (in *Inbox) Watch(ctx context.Context, opened func(File)) {
 	for {
 		select {
 		case <-changes:
-			look.Reset(pause)
+			look.Reset(markerPause)
 		case err := <-missed:
 			slog.Warn("could not detect a change in the folder used to pass files to this window", slog.Any("error", err)) // polling still finds each request
 		case <-look.C:
@@ -119,7 +119,7 @@ func (in *Inbox) Watch(ctx context.Context, opened func(File)) {
 }
 
 // take returns the waiting requests, oldest first, and deletes what is old: an invitation is a secret.
-func (in *Inbox) take(now time.Time) (files []File) {
+func (in *Inbox) take(now time.Time) (files []OpenedFile) {
 	entries, _ := os.ReadDir(in.dir) // the sender opens its own window if nothing is taken
 	for _, entry := range entries {
 		path := filepath.Join(in.dir, entry.Name())
@@ -131,9 +131,9 @@ func (in *Inbox) take(now time.Time) (files []File) {
 		if suffix != openSuffix && suffix != showSuffix || os.Remove(path) != nil {
 			continue
 		}
-		var file File
+		var file OpenedFile
 		if suffix == openSuffix {
-			file = Identify(strings.TrimSuffix(path, openSuffix) + copySuffix)
+			file = IdentifyFile(strings.TrimSuffix(path, openSuffix) + copySuffix)
 			in.copies = append(in.copies, file.Path)
 		}
 		files = append(files, file)
@@ -141,25 +141,25 @@ func (in *Inbox) take(now time.Time) (files []File) {
 	return files
 }
 
-// Send asks the open window to show itself and open a file, if path is not empty. It reports whether the window took
+// HandOver asks the open window to show itself and open a file, if path is not empty. It reports whether the window took
 // the request within the time allowed. If not, nothing is left behind.
-func Send(data, path string, allowed time.Duration) bool {
+func HandOver(data, path string, allowed time.Duration) bool {
 	name := filepath.Join(data, inboxName, fmt.Sprintf("%020d-%s", time.Now().UnixNano(), rand.Text()))
 	marker := name + showSuffix
 	var err error
 	if path != "" {
 		marker = name + openSuffix
-		err = copyFile(Identify(path), name+copySuffix)
+		err = copyFile(IdentifyFile(path), name+copySuffix)
 	}
-	if err == nil && os.WriteFile(marker, nil, 0o600) == nil && taken(marker, allowed) {
+	if err == nil && os.WriteFile(marker, nil, 0o600) == nil && markerTaken(marker, allowed) {
 		return true
 	}
 	_ = os.Remove(name + copySuffix) // there may be none
 	return false
 }
 
-func taken(marker string, allowed time.Duration) bool {
-	for end := time.Now().Add(allowed); time.Now().Before(end); time.Sleep(pause) {
+func markerTaken(marker string, allowed time.Duration) bool {
+	for end := time.Now().Add(allowed); time.Now().Before(end); time.Sleep(markerPause) {
 		if _, err := os.Stat(marker); errors.Is(err, os.ErrNotExist) {
 			return true
 		}
@@ -168,14 +168,14 @@ func taken(marker string, allowed time.Duration) bool {
 }
 
 // copyFile copies nothing if the file cannot be opened, so that the window says so.
-func copyFile(file File, to string) error {
+func copyFile(file OpenedFile, to string) error {
 	in, err := openRegular(file.Path)
 	if err != nil {
 		return nil
 	}
 	defer func() { _ = in.Close() }() // it was only read
 	var content io.Reader = in
-	if _, hasRecords, _ := invite.Read(file.Path); !file.Transfer && !hasRecords {
+	if _, hasRecords, _ := invite.ReadFile(file.Path); !file.Transfer && !hasRecords {
 		content = io.LimitReader(in, maxOtherSize)
 	}
 	out, err := os.OpenFile(to, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600)

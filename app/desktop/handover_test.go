@@ -28,17 +28,17 @@ func left(t *testing.T, data string) []os.DirEntry {
 
 func TestTheWindowGetsACopy(t *testing.T) {
 	data := filepath.Join(t.TempDir(), "new")
-	inbox, err := Claim(data)
+	inbox, err := ClaimInbox(data)
 	expect.NoError(t, err)
-	second, err := Claim(data)
+	second, err := ClaimInbox(data)
 	expect.NoError(t, err)
 	expect.Equal(t, second == nil, true)
 
 	inbox.poll = time.Hour // so the window must be told of each request
-	got := make(chan File, 1)
+	got := make(chan OpenedFile, 1)
 	ctx, stop := context.WithCancel(t.Context())
 	var watching sync.WaitGroup
-	watching.Go(func() { inbox.Watch(ctx, func(f File) { got <- f }) })
+	watching.Go(func() { inbox.Watch(ctx, func(f OpenedFile) { got <- f }) })
 
 	long := strings.Repeat("x", 2*maxOtherSize)
 	for _, c := range []struct {
@@ -50,7 +50,7 @@ func TestTheWindowGetsACopy(t *testing.T) {
 		{long, long[:maxOtherSize], false},
 	} {
 		path := handoverWrite(t, c.content)
-		expect.Equal(t, Send(data, path, time.Minute), true)
+		expect.Equal(t, HandOver(data, path, time.Minute), true)
 		expect.NoError(t, os.Remove(path)) // as a mail program does
 		file := <-got
 		content, err := os.ReadFile(file.Path)
@@ -59,17 +59,17 @@ func TestTheWindowGetsACopy(t *testing.T) {
 		expect.Equal(t, file.Transfer, c.transfer)
 	}
 
-	expect.Equal(t, Send(data, "", time.Minute), true)
-	expect.Equal(t, <-got, File{})
+	expect.Equal(t, HandOver(data, "", time.Minute), true)
+	expect.Equal(t, <-got, OpenedFile{})
 
-	expect.Equal(t, Send(data, t.TempDir(), time.Minute), true)
+	expect.Equal(t, HandOver(data, t.TempDir(), time.Minute), true)
 	_, err = os.Stat((<-got).Path)
 	expect.Equal(t, os.IsNotExist(err), true)
 
 	stop()
 	watching.Wait()
 	expect.Len(t, left(t, data), 0)
-	next, err := Claim(data)
+	next, err := ClaimInbox(data)
 	expect.NoError(t, err)
 	next.release()
 }
@@ -77,30 +77,30 @@ func TestTheWindowGetsACopy(t *testing.T) {
 func TestPollingFindsARequestThatIsNotReported(t *testing.T) {
 	data, unwatched := t.TempDir(), t.TempDir()
 	expect.NoError(t, os.Mkdir(filepath.Join(unwatched, inboxName), 0o700))
-	inbox, err := Claim(data)
+	inbox, err := ClaimInbox(data)
 	expect.NoError(t, err)
 	inbox.poll = time.Millisecond
 	ctx, stop := context.WithCancel(t.Context())
 	var watching sync.WaitGroup
-	watching.Go(func() { inbox.Watch(ctx, func(File) { inbox.dir = filepath.Join(unwatched, inboxName) }) })
+	watching.Go(func() { inbox.Watch(ctx, func(OpenedFile) { inbox.dir = filepath.Join(unwatched, inboxName) }) })
 	defer watching.Wait()
 	defer stop()
-	expect.Equal(t, Send(data, "", time.Minute), true)
-	expect.Equal(t, Send(unwatched, "", time.Minute), true)
+	expect.Equal(t, HandOver(data, "", time.Minute), true)
+	expect.Equal(t, HandOver(unwatched, "", time.Minute), true)
 }
 
 func TestARequestThatNobodyTakesIsWithdrawn(t *testing.T) {
 	data := t.TempDir()
-	inbox, err := Claim(data)
+	inbox, err := ClaimInbox(data)
 	expect.NoError(t, err)
 	defer inbox.release()
-	expect.Equal(t, Send(data, handoverWrite(t, "secret"), 0), false)
+	expect.Equal(t, HandOver(data, handoverWrite(t, "secret"), 0), false)
 	expect.Len(t, left(t, data), 0)
 }
 
 func TestWhatACrashLeftIsDeletedUnopened(t *testing.T) {
 	data := t.TempDir()
-	inbox, err := Claim(data)
+	inbox, err := ClaimInbox(data)
 	expect.NoError(t, err)
 	defer inbox.release()
 	for _, suffix := range []string{copySuffix, openSuffix} {

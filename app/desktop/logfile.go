@@ -19,28 +19,28 @@ import (
 )
 
 const (
-	name      = "settle.log"
-	olderName = "settle-older.log"
-	maxSize   = 512 << 10 // of each file
-	maxLine   = 2 << 10
+	logName      = "settle.log"
+	olderLogName = "settle-older.log"
+	maxLogSize   = 512 << 10 // of each file
+	maxLogLine   = 2 << 10
 
 	// libraryLevel marks the lines that libraries write with package log. Their text could be anything.
 	libraryLevel = slog.LevelError + 1
 )
 
-// Start makes the log in dir the default for slog and log. Errors also go to console in full.
+// StartLog makes the log in dir the default for slog and log. Errors also go to console in full.
 // The log is bounded, holds the causes of errors and crashes, and leaves out personal details, so that anybody can send it on.
-func Start(dir string, console io.Writer) {
+func StartLog(dir string, console io.Writer) {
 	slog.SetLogLoggerLevel(libraryLevel)
-	slog.SetDefault(slog.New(&handler{file: &logfileFile{dir: dir}, console: console}))
+	slog.SetDefault(slog.New(&logHandler{file: &logFile{dir: dir}, console: console}))
 }
 
-// Path returns the file with the latest entries.
-func Path(dir string) string { return filepath.Join(dir, name) }
+// LogPath returns the file with the latest entries.
+func LogPath(dir string) string { return filepath.Join(dir, logName) }
 
-// Export writes the whole log, oldest first.
-func Export(dir string, w io.Writer) error {
-	for _, name := range []string{olderName, name} {
+// ExportLog writes the whole log, oldest first.
+func ExportLog(dir string, w io.Writer) error {
+	for _, name := range []string{olderLogName, logName} {
 		content, err := os.ReadFile(filepath.Join(dir, name))
 		if err != nil && !errors.Is(err, fs.ErrNotExist) {
 			return err
@@ -52,25 +52,25 @@ func Export(dir string, w io.Writer) error {
 	return nil
 }
 
-// logfileFile is opened for each entry, so that a second window can write to it and rename it too.
-type logfileFile struct {
+// logFile is opened for each entry, so that a second window can write to it and rename it too.
+type logFile struct {
 	dir  string
 	mu   sync.Mutex
 	last string
 }
 
 // add appends an entry, unless it repeats the last one.
-func (f *logfileFile) add(at time.Time, entry string) error {
+func (f *logFile) add(at time.Time, entry string) error {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	if entry == f.last {
 		return nil
 	}
 	f.last = entry
-	path := Path(f.dir)
+	path := LogPath(f.dir)
 	line := at.UTC().Format(time.RFC3339) + " " + entry + "\n"
-	if info, err := os.Stat(path); err == nil && info.Size()+int64(len(line)) > maxSize {
-		if err := disk.Retry(path, filepath.Join(f.dir, olderName)); err != nil {
+	if info, err := os.Stat(path); err == nil && info.Size()+int64(len(line)) > maxLogSize {
+		if err := disk.Rename(path, filepath.Join(f.dir, olderLogName)); err != nil {
 			return err
 		}
 	}
@@ -82,22 +82,24 @@ func (f *logfileFile) add(at time.Time, entry string) error {
 	return errors.Join(err, out.Close())
 }
 
-// handler trusts the messages and values that Settle logs itself, except errors.
-type handler struct {
-	file    *logfileFile
+// logHandler trusts the messages and values that Settle logs itself, except errors.
+type logHandler struct {
+	file    *logFile
 	console io.Writer
 	attrs   []slog.Attr
 }
 
-func (h *handler) Enabled(_ context.Context, level slog.Level) bool { return level >= slog.LevelInfo }
-
-func (h *handler) WithGroup(string) slog.Handler { return h }
-
-func (h *handler) WithAttrs(attrs []slog.Attr) slog.Handler {
-	return &handler{h.file, h.console, slices.Concat(attrs, h.attrs)}
+func (h *logHandler) Enabled(_ context.Context, level slog.Level) bool {
+	return level >= slog.LevelInfo
 }
 
-func (h *handler) Handle(_ context.Context, r slog.Record) error {
+func (h *logHandler) WithGroup(string) slog.Handler { return h }
+
+func (h *logHandler) WithAttrs(attrs []slog.Attr) slog.Handler {
+	return &logHandler{h.file, h.console, slices.Concat(attrs, h.attrs)}
+}
+
+func (h *logHandler) Handle(_ context.Context, r slog.Record) error {
 	full, safe := r.Message, r.Level.String()+" "+r.Message
 	if r.Level == libraryLevel {
 		safe = "LIBRARY " + scrub(r.Message)
@@ -115,7 +117,7 @@ func (h *handler) Handle(_ context.Context, r slog.Record) error {
 		text := value.String()
 		full += " " + a.Key + "=" + text
 		if err, ok := value.Any().(error); ok {
-			text = describe(err)
+			text = describeError(err)
 		}
 		safe += fmt.Sprintf(" %s=%q", a.Key, text)
 		return true
@@ -123,5 +125,5 @@ func (h *handler) Handle(_ context.Context, r slog.Record) error {
 	if r.Level >= slog.LevelError {
 		_, _ = fmt.Fprintln(h.console, full) // a Windows program has no console
 	}
-	return h.file.add(r.Time, strings.ToValidUTF8(safe[:min(len(safe), maxLine)], "")+stack)
+	return h.file.add(r.Time, strings.ToValidUTF8(safe[:min(len(safe), maxLogLine)], "")+stack)
 }

@@ -48,7 +48,7 @@ func logLastCrash(dir, path string) error {
 	if err = errors.Join(err, f.Close()); err != nil {
 		return err
 	}
-	return (&logfileFile{dir: dir}).add(info.ModTime(), "CRASH\n"+scrubCrash(string(report)))
+	return (&logFile{dir: dir}).add(info.ModTime(), "CRASH\n"+scrubCrash(string(report)))
 }
 
 var (

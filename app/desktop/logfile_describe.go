@@ -13,37 +13,37 @@ import (
 	"settle.example/settle/marketplace/core"
 )
 
-// describe gives the causes of an error without its messages for people, its paths or its addresses.
-func describe(err error) string {
+// describeError gives the causes of an error without its messages for people, its paths or its addresses.
+func describeError(err error) string {
 	switch e := err.(type) { //nolint:errorlint // it walks the chain itself
 	case nil:
 		return ""
 	case *core.Error:
-		return join(string(e.Code), describe(e.Err))
+		return joinCause(string(e.Code), describeError(e.Err))
 	case *fs.PathError:
-		return join(e.Op, describe(e.Err))
+		return joinCause(e.Op, describeError(e.Err))
 	case *os.LinkError:
-		return join(e.Op, describe(e.Err))
+		return joinCause(e.Op, describeError(e.Err))
 	case *net.OpError:
-		return join(e.Op, describe(e.Err))
+		return joinCause(e.Op, describeError(e.Err))
 	case syscall.Errno, runtime.Error:
 		return e.Error()
 	case interface{ Unwrap() []error }:
 		var all []string
 		for _, cause := range e.Unwrap() {
-			all = append(all, describe(cause))
+			all = append(all, describeError(cause))
 		}
 		return strings.Join(all, "; ")
 	case interface{ Unwrap() error }:
 		if cause := e.Unwrap(); cause != nil {
 			own, _, _ := strings.Cut(err.Error(), cause.Error())
-			return join(scrub(strings.TrimSuffix(own, ": ")), describe(cause))
+			return joinCause(scrub(strings.TrimSuffix(own, ": ")), describeError(cause))
 		}
 	}
 	return fmt.Sprintf("%s (%T)", scrub(err.Error()), err)
 }
 
-func join(context, cause string) string {
+func joinCause(context, cause string) string {
 	if context == "" || cause == "" {
 		return context + cause
 	}

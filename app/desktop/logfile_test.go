@@ -22,7 +22,7 @@ import (
 func exported(t *testing.T, dir string) string {
 	t.Helper()
 	var all strings.Builder
-	expect.NoError(t, Export(dir, &all))
+	expect.NoError(t, ExportLog(dir, &all))
 	return all.String()
 }
 
@@ -37,14 +37,14 @@ func TestCausesStayAndPeopleGo(t *testing.T) {
 		"cannot read … gone (*errors.errorString)":                     errors.New(`cannot read /home/ada nwosu/list.csv: gone`),
 		"disk io error (*errors.errorString); " + syscall.EIO.Error():  errors.Join(errors.New("disk I/O error"), syscall.EIO),
 	} {
-		expect.Equal(t, describe(err), want)
+		expect.Equal(t, describeError(err), want)
 	}
 }
 
 func TestTheLogIsBoundedAndKeepsTheNewest(t *testing.T) {
 	dir := t.TempDir()
 	var console strings.Builder
-	log := slog.New(&handler{file: &logfileFile{dir: dir}, console: &console})
+	log := slog.New(&logHandler{file: &logFile{dir: dir}, console: &console})
 	for i := range 1000 {
 		log.Info("filler", slog.Int("n", i), slog.String("text", strings.Repeat("x", 3000)))
 	}
@@ -53,8 +53,8 @@ func TestTheLogIsBoundedAndKeepsTheNewest(t *testing.T) {
 	}
 	log.Log(t.Context(), libraryLevel, `  Cause: open C:\Users\ada\photo.png: gone`)
 	got := exported(t, dir)
-	expect.AtMost(t, len(got), 2*maxSize)
-	expect.AtLeast(t, len(got), maxSize)
+	expect.AtMost(t, len(got), 2*maxLogSize)
+	expect.AtLeast(t, len(got), maxLogSize)
 	expect.Equal(t, strings.Count(got, "ERROR failed"), 1)
 	expect.Contains(t, got, "LIBRARY Cause: open … gone")
 	expect.Lacks(t, strings.ToLower(got), "ada")
@@ -64,7 +64,7 @@ func TestTheLogIsBoundedAndKeepsTheNewest(t *testing.T) {
 func TestARecoveredPanicIsLoggedWithItsStackAndWithoutPeople(t *testing.T) {
 	dir := t.TempDir()
 	var console strings.Builder
-	log := slog.New(&handler{file: &logfileFile{dir: dir}, console: &console})
+	log := slog.New(&logHandler{file: &logFile{dir: dir}, console: &console})
 	log.Error("recovered", slog.Any("error", &fault.Panic{Value: "no bed for nwosu", Stack: string(debug.Stack())}))
 	expect.Contains(t, exported(t, dir), "logfile."+t.Name()+"\n    logfile_test.go:")
 	expect.Lacks(t, exported(t, dir), "nwosu")
@@ -74,7 +74,7 @@ func TestARecoveredPanicIsLoggedWithItsStackAndWithoutPeople(t *testing.T) {
 func TestACrashIsInTheLogAfterTheNextStart(t *testing.T) {
 	const variable = "SETTLE_TEST_CRASH_IN"
 	if dir := os.Getenv(variable); dir != "" {
-		Start(dir, io.Discard)
+		StartLog(dir, io.Discard)
 		expect.NoError(t, CatchCrashes(dir))
 		if exported(t, dir) == "" {
 			panic("no bed for Ada Nwosu")

@@ -16,18 +16,18 @@ import (
 	"settle.example/settle/internal/plural"
 )
 
-// System is Settle's icon beside the clock, and its one notification. A process can show its icon only once.
+// Tray is Settle's icon beside the clock, and its one notification. A process can show its icon only once.
 // It never uses Fyne's notifications: on Windows they pass their text to PowerShell.
-type System struct {
+type Tray struct {
 	counts chan int
 	ready  atomic.Bool
 }
 
 // Available reports whether the desktop has a tray at present.
-func (*System) Available() bool { return available() }
+func (*Tray) Available() bool { return trayAvailable() }
 
 // Show adds the icon. open and quit are called on other goroutines.
-func (s *System) Show(open, quit func()) {
+func (s *Tray) Show(open, quit func()) {
 	s.counts = make(chan int, 1)
 	systray.SetOnTapped(open)
 	go func() {
@@ -36,7 +36,7 @@ func (s *System) Show(open, quit func()) {
 	}()
 }
 
-func (s *System) build(open, quit func()) {
+func (s *Tray) build(open, quit func()) {
 	if icon, err := scaledIcon(runtime.GOOS == "windows"); err != nil {
 		slog.Warn("could not load the system tray icon", slog.Any("error", err))
 	} else {
@@ -44,7 +44,7 @@ func (s *System) build(open, quit func()) {
 	}
 	systray.SetTitle("Settle")
 	systray.SetTooltip("Settle")
-	opener, count := systray.AddMenuItem("Open Settle", ""), systray.AddMenuItem(Words(0), "")
+	opener, count := systray.AddMenuItem("Open Settle", ""), systray.AddMenuItem(taskWords(0), "")
 	systray.AddSeparator()
 	quitter := systray.AddMenuItem("Quit Settle", "")
 	s.ready.Store(true)
@@ -58,14 +58,14 @@ func (s *System) build(open, quit func()) {
 			case <-quitter.ClickedCh:
 				quit()
 			case n := <-s.counts:
-				count.SetTitle(Words(n))
+				count.SetTitle(taskWords(n))
 			}
 		}
 	}()
 }
 
 // SetCount shows the number of tasks in the menu, without waiting. Call it from one goroutine, after Show.
-func (s *System) SetCount(tasks int) {
+func (s *Tray) SetCount(tasks int) {
 	select {
 	case <-s.counts:
 	default:
@@ -74,17 +74,17 @@ func (s *System) SetCount(tasks int) {
 }
 
 // Notify says how many tasks there are. It takes no text, so no name can reach a locked screen or a shell.
-func (*System) Notify(tasks int) error { return notify(Words(tasks)) }
+func (*Tray) Notify(tasks int) error { return notify(taskWords(tasks)) }
 
 // Close removes the icon, which Windows would otherwise leave behind. Elsewhere it ends with the process.
-func (s *System) Close() {
+func (s *Tray) Close() {
 	if s.ready.Load() && runtime.GOOS == "windows" {
 		systray.Quit()
 	}
 }
 
-// Words are the only words that Settle shows outside its window.
-func Words(tasks int) string {
+// taskWords are the only words that Settle shows outside its window.
+func taskWords(tasks int) string {
 	if tasks == 0 {
 		return "You have no tasks today"
 	}

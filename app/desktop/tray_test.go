@@ -35,8 +35,8 @@ func TestWhenToNotify(t *testing.T) {
 }
 
 func TestWords(t *testing.T) {
-	expect.Equal(t, Words(1), "You have 1 task in Settle")
-	expect.Equal(t, Words(2), "You have 2 tasks in Settle")
+	expect.Equal(t, taskWords(1), "You have 1 task in Settle")
+	expect.Equal(t, taskWords(2), "You have 2 tasks in Settle")
 }
 
 func TestTheIconFilePointsAtItsPicture(t *testing.T) {

@@ -21,11 +21,11 @@ import (
 	"settle.example/settle/sync/identity"
 )
 
-// FileName is the usual name of the file.
-const FileName = "invitations.csv"
+// MailMergeFile is the usual name of the file.
+const MailMergeFile = "invitations.csv"
 
-// Days is how long the invitations can be used.
-const Days = 14
+// MailMergeDays is how long the invitations can be used.
+const MailMergeDays = 14
 
 // Store is what inviting needs.
 type Store interface {
@@ -39,8 +39,8 @@ type Store interface {
 // batchSize is how many people are invited in one transaction, between reports of progress.
 const batchSize = 100
 
-// Job invites those of People who have an email address, but no computer and no open invitation.
-type Job struct {
+// MailMerge invites those of People who have an email address, but no computer and no open invitation.
+type MailMerge struct {
 	People    []members.KnownMember
 	Path      string // of a new file
 	Until     core.Instant
@@ -50,7 +50,7 @@ type Job struct {
 
 // Run writes the codes as soon as they exist, because Settle keeps no copy. So after an error the file has the n
 // invitations that were made. It leaves no file if there are none, because that would stop the next attempt.
-func (j Job) Run(ctx context.Context, store Store) (n int, err error) {
+func (j MailMerge) Run(ctx context.Context, store Store) (n int, err error) {
 	people, err := uninvited(ctx, store, j.People)
 	if err == nil {
 		people, err = withoutStopped(ctx, store, people)
@@ -85,7 +85,7 @@ func (j Job) Run(ctx context.Context, store Store) (n int, err error) {
 }
 
 // inviteBatch saves the codes before the invitations, and takes them out of the file again if those are not saved.
-func (j Job) inviteBatch(ctx context.Context, store Store, file *os.File, people []members.KnownMember) error {
+func (j MailMerge) inviteBatch(ctx context.Context, store Store, file *os.File, people []members.KnownMember) error {
 	commands := make([]members.InvitePerson, len(people))
 	for i, p := range people {
 		commands[i] = members.InvitePerson{Person: p.ID, Until: j.Until}
@@ -103,7 +103,7 @@ func (j Job) inviteBatch(ctx context.Context, store Store, file *os.File, people
 	return nil
 }
 
-func (j Job) writeCodes(file *os.File, people []members.KnownMember, invitations []identity.Invitation) error {
+func (j MailMerge) writeCodes(file *os.File, people []members.KnownMember, invitations []identity.Invitation) error {
 	var rows bytes.Buffer
 	for i, p := range people {
 		code, err := invitations[i].Code()
@@ -119,7 +119,7 @@ func (j Job) writeCodes(file *os.File, people []members.KnownMember, invitations
 }
 
 // Summary says what Run did, and how to treat the file.
-func (j Job) Summary(n int) string {
+func (j MailMerge) Summary(n int) string {
 	if n == 0 {
 		return "Nobody needs an invitation. Everyone who has an email address and can be invited has already joined or been invited."
 	}
@@ -128,12 +128,12 @@ func (j Job) Summary(n int) string {
 }
 
 func uninvited(ctx context.Context, store Store, people []members.KnownMember) ([]members.KnownMember, error) {
-	theMembers, err := store.Members(ctx)
+	listed, err := store.Members(ctx)
 	if err != nil {
 		return nil, err
 	}
 	hasAccess := map[core.ID]bool{}
-	for _, m := range theMembers {
+	for _, m := range listed {
 		hasAccess[m.Person.ID] = slices.ContainsFunc(m.Devices, func(d core.Device) bool { return !d.Revoked })
 	}
 	invitations, err := store.Invitations(ctx)

@@ -30,7 +30,7 @@ func must[T any](v T, err error) T {
 }
 
 // listed returns a system with people who have no computer, and the job that invites them.
-func listed(t *testing.T, people int) (*sqlite.Store, invite.Job) {
+func listed(t *testing.T, people int) (*sqlite.Store, invite.MailMerge) {
 	ctx, f := t.Context(), markettest.Founding(core.DateOf(markettest.Start))
 	founding := sqlite.Founding{System: f.System, Person: f.Person, Org: f.Org, Roles: f.Roles, Rehearsal: true, Orgs: f.Orgs, Cap: f.Cap}
 	s := must(sqlite.Found(ctx, t.TempDir(), founding, sqlite.Options{Now: func() time.Time { return markettest.Start }}))
@@ -39,7 +39,7 @@ func listed(t *testing.T, people int) (*sqlite.Store, invite.Job) {
 	for i := range people {
 		batch.Commands = append(batch.Commands, members.InvitePerson{Name: fmt.Sprint("Host ", i), Org: f.Org, Roles: core.RoleHost})
 	}
-	job := invite.Job{Path: filepath.Join(t.TempDir(), invite.FileName), Until: core.InstantOf(markettest.Start.AddDate(0, 0, invite.Days))}
+	job := invite.MailMerge{Path: filepath.Join(t.TempDir(), invite.MailMergeFile), Until: core.InstantOf(markettest.Start.AddDate(0, 0, invite.MailMergeDays))}
 	for i, ref := range must(s.Do(ctx, batch)).Refs {
 		job.People = append(job.People, members.KnownMember{
 			Person: &core.Person{ID: core.PersonOf(ref), Roles: core.RoleHost},
@@ -50,7 +50,7 @@ func listed(t *testing.T, people int) (*sqlite.Store, invite.Job) {
 }
 
 // expectCodes checks that the file has a code for each of the n invitations that exist, beside the right name.
-func expectCodes(t *testing.T, s *sqlite.Store, job invite.Job, n int) {
+func expectCodes(t *testing.T, s *sqlite.Store, job invite.MailMerge, n int) {
 	t.Helper()
 	invited := map[uint64]string{}
 	for _, i := range must(s.Invitations(t.Context())) {
@@ -101,7 +101,7 @@ func TestAfterAFailureTheFileHasExactlyTheInvitationsThatExist(t *testing.T) {
 	expect.Equal(t, n, 100)
 	expectCodes(t, s, job, n)
 
-	job.Path = filepath.Join(t.TempDir(), invite.FileName)
+	job.Path = filepath.Join(t.TempDir(), invite.MailMergeFile)
 	expect.Equal(t, must(job.Run(t.Context(), s)), 30)
 }
 

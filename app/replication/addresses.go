@@ -44,3 +44,27 @@ func (s *Service) takeAddresses(ctx context.Context) {
 		_ = s.store.SetSetting(ctx, addedSetting, "") // after a failure they are added again, which is harmless
 	}
 }
+
+// addressBook keeps the addresses of other machines in the store.
+type addressBook struct{ store *sqlite.Store }
+
+var _ gossip.AddressBook = addressBook{}
+
+// Load implements gossip.AddressBook.
+func (b addressBook) Load(ctx context.Context) ([]gossip.Address, error) {
+	kept, err := b.store.Addresses(ctx)
+	all := make([]gossip.Address, len(kept))
+	for i, a := range kept {
+		all[i] = gossip.Address{Device: a.Device, Address: a.Address, AlwaysOn: a.AlwaysOn, Seen: a.At}
+	}
+	return all, err
+}
+
+// Save implements gossip.AddressBook.
+func (b addressBook) Save(ctx context.Context, all []gossip.Address) error {
+	kept := make([]sqlite.Address, len(all))
+	for i, a := range all {
+		kept[i] = sqlite.Address{Device: a.Device, Address: a.Address, AlwaysOn: a.AlwaysOn, At: a.Seen}
+	}
+	return b.store.SaveAddresses(ctx, kept)
+}

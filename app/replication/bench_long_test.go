@@ -152,7 +152,7 @@ func (f *fifty) join(n int) {
 	}
 	f.until(func(i int) bool {
 		now := f.services[i].Look(b.Context())
-		_, waits, err := replication.Waits(b.Context(), f.stores[i])
+		_, waits, err := replication.WaitsToJoin(b.Context(), f.stores[i])
 		return err == nil && !waits && now.Pool == n && now.Linked() > 0
 	})
 	f.converge()

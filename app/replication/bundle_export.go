@@ -57,7 +57,7 @@ func Export(ctx context.Context, store *sqlite.Store, file string, o Exporting) 
 		err = unreadable(shut, full)
 	}
 	if err == nil {
-		err = unreadable(disk.RetryOrCopy(part, file), full)
+		err = unreadable(disk.RenameOrCopy(part, file), full)
 	}
 	if err != nil {
 		err = errors.Join(err, ignoreMissing(os.Remove(part)))
@@ -101,7 +101,7 @@ func readersOf(ctx context.Context, store *sqlite.Store, o Exporting) ([]identit
 		}
 		to = append(to, opening.Recipient())
 	}
-	j, waits, err := Waits(ctx, store)
+	j, waits, err := WaitsToJoin(ctx, store)
 	if err != nil {
 		return nil, err
 	}

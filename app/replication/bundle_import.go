@@ -53,7 +53,7 @@ func Import(ctx context.Context, store *sqlite.Store, file string, o Importing) 
 	open := func(use func(*bufio.Reader, Contents) error) error { return withBundle(ctx, store, file, keys, use) }
 	info, err := os.Stat(file)
 	i := importer{ctx: ctx, store: store, o: o}
-	if err = i.take(open, err == nil && disk.IsOrdinary(info.Mode())); err != nil {
+	if err = i.take(open, err == nil && disk.IsOrdinaryFile(info.Mode())); err != nil {
 		return i.done, err
 	}
 	if err := store.NoteVersion(ctx, i.done.IsOutdated(), i.done.Made, i.done.From); err != nil {
@@ -101,7 +101,7 @@ func withBundle(ctx context.Context, store *sqlite.Store, file string, keys []id
 			"file again.")
 	}
 	defer func() { _ = in.Close() }() // it is only read
-	plain, err := identity.DecryptFile(invite.Records(in), keys...)
+	plain, err := identity.DecryptFile(invite.RecordsIn(in), keys...)
 	if err != nil {
 		return decryptError(err, false)
 	}
@@ -192,7 +192,7 @@ func (i *importer) run() error {
 			if i.inFolder {
 				return i.store.Flush(i.ctx)
 			}
-			if err := recordHolder(i.ctx, i.store, &i.done.Contents, computer.Hand); err != nil {
+			if err := recordHolder(i.ctx, i.store, &i.done.Contents, computer.ByHand); err != nil {
 				return err
 			}
 			if err := i.noteCaughtUp(); err != nil {

@@ -110,14 +110,14 @@ func TestABundleBringsASystemToAJoinerWithoutANetwork(t *testing.T) {
 	expect.Equal(t, done.New, int(c.Entries))
 	expect.Equal(t, done.NewPhotos, 1)
 	expect.Equal(t, done.Faults, 0)
-	if _, waits, err := replication.Waits(t.Context(), second); waits || err != nil {
+	if _, waits, err := replication.WaitsToJoin(t.Context(), second); waits || err != nil {
 		t.Fatalf("it still waits (%v)", err)
 	}
 	if _, err := second.Photo(t.Context(), photo); err != nil {
 		t.Errorf("the photo: %v", err)
 	}
 
-	if err := replication.Joined(t.Context(), second); err != nil {
+	if err := replication.FinishJoining(t.Context(), second); err != nil {
 		t.Fatal(err)
 	}
 	before := digest(t, second)

@@ -47,7 +47,7 @@ func giveWay(ctx context.Context, store *sqlite.Store, r *bufio.Reader, c Conten
 			}
 		}
 	}
-	now, err := Now(ctx, store)
+	now, err := CurrentStatus(ctx, store)
 	if err != nil {
 		return false, err
 	}

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"time"
 
+	"settle.example/settle/marketplace/computer"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/query"
 	"settle.example/settle/sync/gossip"
 	"settle.example/settle/sync/oplog"
 )
@@ -15,7 +15,7 @@ import (
 // findings caches what was last saved about clocks, nodes and revoked callers. Service.polling guards it. A failed save
 // is retried at the next poll.
 type findings struct {
-	clock    *query.ClockOff
+	clock    *computer.ClockOff
 	clockAt  time.Time
 	silent   []oplog.DeviceID
 	silentAt time.Time
@@ -40,7 +40,7 @@ const (
 
 // pollClock compares this computer's clock with those of recent peers. If the clock was set, the service becomes
 // outdated, so that both ends of each link compare again.
-func (s *Service) pollClock(ctx context.Context, peers []Peer) (query.ClockOff, error) {
+func (s *Service) pollClock(ctx context.Context, peers []Peer) (computer.ClockOff, error) {
 	f := &s.found
 	now, shown := time.Now(), s.now().Round(0)
 	if !f.polled.IsZero() && (shown.Sub(f.shown)-now.Sub(f.polled)).Abs() > clockJump {
@@ -60,7 +60,7 @@ func (s *Service) pollClock(ctx context.Context, peers []Peer) (query.ClockOff, 
 		ahead = append(ahead, r.ahead)
 	}
 	s.mu.Unlock()
-	off := query.JudgeClock(ahead)
+	off := computer.JudgeClock(ahead)
 	news := f.clock == nil || *f.clock != off || now.Sub(f.clockAt) > clockNotedFor
 	if len(ahead) > 0 && news && !s.clockSet.Load() && s.store.NoteClock(ctx, off) == nil {
 		f.clock, f.clockAt = &off, now

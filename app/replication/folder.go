@@ -17,7 +17,7 @@ import (
 	"settle.example/settle/sync/oplog"
 )
 
-// SharedFolder returns the store's shared folder. A [Service] makes its passes, but [Once] only uses the network.
+// SharedFolder returns the store's shared folder. A [Service] makes its passes, but [SyncOnce] only uses the network.
 // clock is as in [Options].
 func SharedFolder(store *sqlite.Store, clock func() time.Time) *folder.Folder {
 	if clock == nil {
@@ -103,5 +103,5 @@ func (t transfer) Import(ctx context.Context, file []byte, from func(oplog.Devic
 }
 
 func (t transfer) Receipt(ctx context.Context, h folder.Header) error {
-	return recordHolder(ctx, t.store, (*Contents)(&h), computer.Folder)
+	return recordHolder(ctx, t.store, (*Contents)(&h), computer.ByFolder)
 }

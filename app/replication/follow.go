@@ -83,7 +83,7 @@ func (s *Service) follow(ctx context.Context, known *cursor, self oplog.DeviceID
 				s.node.MembersChanged()
 			}
 			if !joined && s.admission.Standing(self) == replica.Member {
-				joined = Joined(ctx, s.store) == nil
+				joined = FinishJoining(ctx, s.store) == nil
 			}
 			s.reserve(ctx)
 			s.publish(ctx)

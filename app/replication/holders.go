@@ -21,7 +21,7 @@ type Holder struct {
 // LastShared returns the last local entry that another computer has confirmed. Its Seq is 0 if that cannot be read.
 func LastShared(ctx context.Context, store *sqlite.Store) core.Ref {
 	last := core.Ref{Device: store.Device()}
-	if status, err := Now(ctx, store); err == nil {
+	if status, err := CurrentStatus(ctx, store); err == nil {
 		last.Seq = status.Shared
 	}
 	return last

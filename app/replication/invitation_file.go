@@ -52,7 +52,7 @@ func (f InvitationFile) Save(ctx context.Context, store *sqlite.Store, path stri
 		if err != nil {
 			return err
 		}
-		return invite.Write(w, text, func(w io.Writer) error {
+		return invite.WriteFile(w, text, func(w io.Writer) error {
 			_, err := exportTo(ctx, store, w, to, o)
 			return err
 		})

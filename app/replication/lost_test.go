@@ -145,7 +145,7 @@ func TestARefusedInvitationIsNeverSharedLater(t *testing.T) {
 	w.lose()
 	expect.NoError(t, os.Remove(sure(filepath.Glob(filepath.Join(w.dir, "keys", "invitation-*")))[0]))
 	w.use(w.first)
-	status, _, err := replication.Once(t.Context(), w.host, loopback(), time.Minute)
+	status, _, err := replication.SyncOnce(t.Context(), w.host, loopback(), time.Minute)
 	expect.NoError(t, errors.Join(err, w.host.Close()))
 	expect.Equal(t, status.Trouble, replication.TroubleUsed)
 	w.join(w.invitation())

@@ -16,9 +16,9 @@ import (
 // silentFor is how long a node may be silent before invitations omit it.
 const silentFor = 60 * 24 * time.Hour
 
-// Nodes returns the addresses of always-on computers for an invitation: first each one's last working address, then
+// NodeAddresses returns the addresses of always-on computers for an invitation: first each one's last working address, then
 // their others.
-func Nodes(ctx context.Context, store *sqlite.Store, now time.Time) ([]identity.Address, error) {
+func NodeAddresses(ctx context.Context, store *sqlite.Store, now time.Time) ([]identity.Address, error) {
 	known, err := store.Addresses(ctx) // the latest first
 	if err != nil {
 		return nil, err

@@ -35,7 +35,7 @@ func TestInvitationsNameEachNodeOnceFirst(t *testing.T) {
 		t.Fatal(err)
 	}
 	names := func(at time.Time) (all []string) {
-		named, err := replication.Nodes(t.Context(), founder, at)
+		named, err := replication.NodeAddresses(t.Context(), founder, at)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -66,7 +66,7 @@ func TestSharedIsWhatSomebodyShows(t *testing.T) {
 	hand(t, founder, host)
 	do(t, host, anArrival())
 	waits := func() uint64 {
-		s, err := replication.Now(t.Context(), host)
+		s, err := replication.CurrentStatus(t.Context(), host)
 		if err != nil {
 			t.Fatal(err)
 		}

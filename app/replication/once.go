@@ -8,12 +8,12 @@ import (
 	"settle.example/settle/marketplace/sqlite"
 )
 
-// pollEvery is how often [Once] checks its progress.
+// pollEvery is how often [SyncOnce] checks its progress.
 const pollEvery = 100 * time.Millisecond
 
-// Once connects until all linked peers are in step and all local entries are shared, or until there is no traffic for
+// SyncOnce connects until all linked peers are in step and all local entries are shared, or until there is no traffic for
 // timeout. If another process holds the connection, it gives that process o.Peers and waits on its status.
-func Once(ctx context.Context, store *sqlite.Store, o Options, timeout time.Duration) (status Status, done bool, err error) {
+func SyncOnce(ctx context.Context, store *sqlite.Store, o Options, timeout time.Duration) (status Status, done bool, err error) {
 	for {
 		service, err := startNetwork(ctx, store, o)
 		if errors.Is(err, ErrElsewhere) {
@@ -21,7 +21,7 @@ func Once(ctx context.Context, store *sqlite.Store, o Options, timeout time.Dura
 				return status, false, err
 			}
 			status, done = untilInStep(ctx, func() Status {
-				now, err := Now(ctx, store)
+				now, err := CurrentStatus(ctx, store)
 				if err != nil {
 					return Status{}
 				}

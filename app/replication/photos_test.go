@@ -15,7 +15,7 @@ func TestAPhotoWaitsUntilAnotherComputerHasIt(t *testing.T) {
 	photo := room(t, owner)
 	waits := func(when string, want int) {
 		t.Helper()
-		if now, err := replication.Now(t.Context(), owner); err != nil || now.Photos != want || (now.Waits() == 0) != (want == 0) {
+		if now, err := replication.CurrentStatus(t.Context(), owner); err != nil || now.Photos != want || (now.Waits() == 0) != (want == 0) {
 			t.Errorf("%s: %d photos wait and %d entries (%v)", when, now.Photos, now.Waits(), err)
 		}
 	}

@@ -61,7 +61,7 @@ func (s *Service) saveReceipts(ctx context.Context) {
 		return
 	}
 	// The store passes over a computer that it does not know yet, so they also wait until this one has caught up.
-	if s.store.NoteReceipts(ctx, computer.Network, s.now(), held) == nil && s.caughtUp.Load() {
+	if s.store.NoteReceipts(ctx, computer.ByNetwork, s.now(), held) == nil && s.caughtUp.Load() {
 		maps.Copy(r.saved, r.waiting)
 		clear(r.waiting)
 	}
@@ -90,7 +90,7 @@ func (s Status) Unlinked(standing computer.Standing) []computer.Computer {
 func AdoptReceipts(ctx context.Context, store *sqlite.Store) error {
 	self := oplog.DeviceID(store.Device())
 	holders, err := bundleHolders(ctx, store, self)
-	if err != nil || len(holders) == 0 || !Read(store.Dir()).SharedAt.IsZero() { // it has shared over the network
+	if err != nil || len(holders) == 0 || !ReadStatus(store.Dir()).SharedAt.IsZero() { // it has shared over the network
 		return err
 	}
 	if standing, err := store.Delivery(ctx); err != nil || !standing.Since.IsZero() {
@@ -104,5 +104,5 @@ func AdoptReceipts(ctx context.Context, store *sqlite.Store) error {
 		}
 		held[h.Device] = []oplog.Held{{Device: self, Seq: h.Seq, Hash: hash}}
 	}
-	return store.NoteReceipts(ctx, computer.Hand, time.Unix(0, 0), held)
+	return store.NoteReceipts(ctx, computer.ByHand, time.Unix(0, 0), held)
 }

@@ -34,13 +34,13 @@ func TestFilesAreReceipts(t *testing.T) {
 	take(t, first, old)
 	do(t, first, members.SealLetter{Keys: [][32]byte{{9}}, Fields: map[core.Field]string{core.FieldLetterText: " "}})
 	expect.Equal(t, hasAll(), true) // neither the old file nor the letter counts
-	expect.Equal(t, deliveryOf(t, first).Route, computer.Hand)
+	expect.Equal(t, deliveryOf(t, first).Route, computer.ByHand)
 	expect.Equal(t, deliveryOf(t, first).News, core.InstantOf(now()))
 
 	otherHistory := map[oplog.DeviceID][]oplog.Held{
 		oplog.DeviceID(second.Device()): {{Device: oplog.DeviceID(first.Device()), Seq: deliveryOf(t, first).Latest}},
 	}
-	expect.NoError(t, first.NoteReceipts(t.Context(), computer.Hand, time.Now().Add(time.Hour), otherHistory))
+	expect.NoError(t, first.NoteReceipts(t.Context(), computer.ByHand, time.Now().Add(time.Hour), otherHistory))
 	expect.Equal(t, deliveryOf(t, first).Shared, 0)
 }
 
@@ -52,7 +52,7 @@ func TestLinksAreReceipts(t *testing.T) {
 	second := join(t, invited(t, first, lead, address))
 	once(t, second, address)
 	got := deliveryOf(t, second)
-	expect.Equal(t, got.Route, computer.Network)
+	expect.Equal(t, got.Route, computer.ByNetwork)
 	expect.Equal(t, got.Others[0].HasAll, true)
 	expect.AtLeast(t, got.Relayed, got.Latest)
 }

@@ -22,7 +22,7 @@ func TestARemovedDeviceStillKnowsAfterARestartOffline(t *testing.T) {
 	b = start(t, second)
 	b.Look(t.Context())
 	stop(t, b)
-	status, err := replication.Now(t.Context(), second)
+	status, err := replication.CurrentStatus(t.Context(), second)
 	expect.NoError(t, err)
 	expect.Equal(t, status.Trouble, replication.TroubleRevoked)
 	expect.NoError(t, replication.JoinAgain(t.Context(), second, invited(t, first, lead)))

@@ -158,7 +158,7 @@ func (s *Service) connect(ctx context.Context, o Options, system oplog.Hash, sel
 	config := gossip.LAN()
 	config.System, config.Key, config.Log, config.Admission, config.Proof = system, self, LogOf(s.store), s.admission, proof
 	config.Listen, config.Advertise, config.Pool, config.Peers = o.Listen, o.Advertise, o.Pool, o.Peers
-	config.AlwaysOn, config.Discover, config.Logger, config.Book = o.AlwaysOn, o.Discover, o.Logger, book{s.store}
+	config.AlwaysOn, config.Discover, config.Logger, config.Book = o.AlwaysOn, o.Discover, o.Logger, addressBook{s.store}
 	config.Twin, config.Notice, config.Removed, config.Clock = s.twin, s.notice, s.removed, s.now
 	if o.MaxLinks > 0 || o.AlwaysOn {
 		config.SetMaxLinks(cmp.Or(o.MaxLinks, defaultMaxLinks))
@@ -170,7 +170,7 @@ func (s *Service) connect(ctx context.Context, o Options, system oplog.Hash, sel
 	config.WatchesNodes = me.Roles.Has(core.RoleRegistrar | core.RoleCoordinator) // they are told if one stops
 	s.reserve(ctx)
 	config.Reserved = s.reserved
-	if s.status, err = Now(ctx, s.store); err != nil {
+	if s.status, err = CurrentStatus(ctx, s.store); err != nil {
 		return err
 	}
 	if err := AdoptReceipts(ctx, s.store); err != nil {

@@ -57,7 +57,7 @@ func TestAnActOnOneIsReadableOnTheOther(t *testing.T) {
 		x, y := a.Status(), b.Status()
 		return x.InStep == 1 && y.InStep == 1 && x.Waits() == 0 && x.SharedBy == 1 && y.Entries == x.Entries
 	})
-	if _, waits, err := replication.Waits(t.Context(), second); waits || err != nil {
+	if _, waits, err := replication.WaitsToJoin(t.Context(), second); waits || err != nil {
 		t.Errorf("it still waits (%v)", err)
 	}
 	eventually(t, "of what was kept for joining only the key of a first bundle is left", func() bool {
@@ -111,7 +111,7 @@ func TestAJoinerGoesOnAfterARestart(t *testing.T) {
 		t.Fatal(err)
 	}
 	t.Cleanup(closing(t, second))
-	j, waits, err := replication.Waits(t.Context(), second)
+	j, waits, err := replication.WaitsToJoin(t.Context(), second)
 	expect.NoError(t, err)
 	expect.Equal(t, waits, true)
 	expect.Equal(t, j.Person, "Tom Price")
@@ -160,11 +160,11 @@ func TestOneProcessAtATime(t *testing.T) {
 		t.Errorf("a second one: %v", err)
 	}
 	eventually(t, "the file tells others", func() bool {
-		r := replication.Read(s.Dir())
+		r := replication.ReadStatus(s.Dir())
 		return r.Connected && r.Listens == a.Address() && r.Device == oplog.DeviceID(s.Device())
 	})
 	stop(t, a)
-	r := replication.Read(s.Dir())
+	r := replication.ReadStatus(s.Dir())
 	expect.Equal(t, r.Connected, false)
 	expect.NotEqual(t, r.Entries, 0)
 }
@@ -172,7 +172,7 @@ func TestOneProcessAtATime(t *testing.T) {
 func TestASessionTakesOverAndGivesBack(t *testing.T) {
 	s := found(t)
 	node := start(t, s)
-	eventually(t, "the node's file is there", func() bool { return replication.Read(s.Dir()).Connected })
+	eventually(t, "the node's file is there", func() bool { return replication.ReadStatus(s.Dir()).Connected })
 	desktop := replication.Connect(t.Context(), s, loopback(), nil)
 	eventually(t, "the desktop shows the node's status", func() bool {
 		now := desktop.Status()

@@ -110,12 +110,12 @@ func (s *Session) begin(ctx context.Context) {
 	case ctx.Err() != nil && err != nil:
 		return
 	case errors.Is(err, ErrElsewhere):
-		now := Read(s.store.Dir())
+		now := ReadStatus(s.store.Dir())
 		now.Elsewhere = now.Connected
 		s.report(now)
 		return
 	case err != nil:
-		now := load(s.store.Dir())
+		now := loadStatus(s.store.Dir())
 		now.Connected, now.Problem = false, core.Sentence(err)
 		s.report(now)
 		return

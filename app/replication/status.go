@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"settle.example/settle/internal/disk"
-	"settle.example/settle/marketplace/query"
+	"settle.example/settle/marketplace/computer"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/sync/identity"
 	"settle.example/settle/sync/oplog"
@@ -49,10 +49,10 @@ type Status struct {
 	Ahead     uint64         `json:"ahead,omitzero"`      // length of a longer copy of the local log that a peer has shown
 	Peers     []Peer         `json:"peers"`
 
-	Tip         string         `json:"tip,omitzero"`          // the hash of entry Own
-	Photos      int            `json:"photos,omitzero"`       // added here, that no other machine is known to hold
-	PhotosAlone int            `json:"photos_alone,omitzero"` // those of them whose entries are shared
-	Clock       query.ClockOff `json:"clock,omitzero"`
+	Tip         string            `json:"tip,omitzero"`          // the hash of entry Own
+	Photos      int               `json:"photos,omitzero"`       // added here, that no other machine is known to hold
+	PhotosAlone int               `json:"photos_alone,omitzero"` // those of them whose entries are shared
+	Clock       computer.ClockOff `json:"clock,omitzero"`
 
 	// PhotosForNode counts the photos here that an always-on computer was offered and has not confirmed.
 	PhotosForNode int `json:"photos_for_node,omitzero"`
@@ -120,9 +120,9 @@ func (s *Service) Status() Status {
 // CaughtUp reports whether the service has been in step with another computer, however briefly, since it started.
 func (s *Service) CaughtUp() bool { return s.caughtUp.Load() }
 
-// Read returns the last status written in the folder. Connected is false if no process is connected.
-func Read(dir string) Status {
-	s := load(dir)
+// ReadStatus returns the last status written in the folder. Connected is false if no process is connected.
+func ReadStatus(dir string) Status {
+	s := loadStatus(dir)
 	if time.Since(s.At) > statusStale {
 		s.Connected = false
 	}
@@ -138,8 +138,8 @@ func Read(dir string) Status {
 	return s
 }
 
-// load reads the status file, or returns the zero Status.
-func load(dir string) Status {
+// loadStatus reads the status file, or returns the zero Status.
+func loadStatus(dir string) Status {
 	var s Status
 	path := filepath.Join(dir, statusName)
 	if info, err := os.Stat(path); err != nil || info.Size() > maxStatus {
@@ -152,15 +152,15 @@ func load(dir string) Status {
 	return s
 }
 
-// save replaces the status file. It is rewritten often and at each start, so it needs no fsync and errors are ignored.
-func save(dir string, s Status) {
+// saveStatus replaces the status file. It is rewritten often and at each start, so it needs no fsync and errors are ignored.
+func saveStatus(dir string, s Status) {
 	text, err := json.Marshal(s)
 	if err != nil {
 		return
 	}
 	path := filepath.Join(dir, statusName)
 	if os.WriteFile(path+".new", text, 0o600) == nil && identity.Belong(path+".new") == nil {
-		_ = disk.Retry(path+".new", path)
+		_ = disk.Rename(path+".new", path)
 	}
 }
 
@@ -297,7 +297,7 @@ func (s *Service) poll(ctx context.Context) {
 		s.saveReceipts(ctx)
 	}
 	if !quiet {
-		save(s.store.Dir(), now)
+		saveStatus(s.store.Dir(), now)
 	}
 }
 
@@ -317,5 +317,58 @@ func (s *Service) leave() {
 	s.status.Connected = false
 	last := s.status
 	s.mu.Unlock()
-	save(s.store.Dir(), last)
+	saveStatus(s.store.Dir(), last)
+}
+
+// CurrentStatus returns the last written status, updated from the store.
+func CurrentStatus(ctx context.Context, store *sqlite.Store) (Status, error) {
+	s := ReadStatus(store.Dir())
+	due, err := store.RenewalDue(ctx)
+	if err != nil {
+		return s, err
+	}
+	if self := oplog.DeviceID(store.Device()); s.Device != self { // the device has a new key
+		s.Device, s.Trouble, s.TroubleAt, s.Ahead, s.Shared, s.Holders = self, TroubleNone, "", 0, 0, nil
+	}
+	brought, err := bundleHolders(ctx, store, s.Device)
+	if err != nil {
+		return s, err
+	}
+	standings, err := store.Standings(ctx)
+	if err != nil {
+		return s, err
+	}
+	gone, err := replaced(ctx, store, s.Peers)
+	if err != nil {
+		return s, err
+	}
+	counts := func(id oplog.DeviceID) bool { return standings[id] == sqlite.AdmissionMember && !gone[id] }
+	if err := s.dropForeign(ctx, store); err != nil {
+		return s, err
+	}
+	s.mergeHolders(brought, counts)
+	photos, err := unshared(ctx, store, counts)
+	if err != nil {
+		return s, err
+	}
+	s.countPhotos(photos)
+	if s.Clock, err = store.ClockOff(ctx); err != nil {
+		return s, err
+	}
+	if s.Own, err = store.Length(ctx); err != nil { // it may have grown since anybody was connected
+		return s, err
+	}
+	me, err := store.Me(ctx)
+	if err != nil {
+		return s, err
+	}
+	switch {
+	case me.Removed && standings[s.Device] != sqlite.AdmissionUnknown: // it may have been told before a restart
+		s.Trouble, s.TroubleAt = TroubleRevoked, ""
+	case s.copied(due, time.Time{}, time.Time{}):
+		s.Trouble, s.TroubleAt = TroubleCopied, ""
+	case !s.Connected && s.Trouble == TroubleCopied:
+		s.Trouble = TroubleNone
+	}
+	return s, nil
 }

@@ -8,7 +8,6 @@ import (
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/sync/gossip"
-	"settle.example/settle/sync/oplog"
 	"settle.example/settle/sync/replica"
 )
 
@@ -136,59 +135,6 @@ const twinFor = 10 * time.Minute
 // recent connection with that key (twin), or signed entries that the local log lacks.
 func (s Status) copied(due sqlite.Renewal, twin time.Time, now time.Time) bool {
 	return due == sqlite.RenewalForked || !twin.IsZero() && now.Sub(twin) < twinFor || s.Ahead > s.Own
-}
-
-// Now returns the last written status, updated from the store.
-func Now(ctx context.Context, store *sqlite.Store) (Status, error) {
-	s := Read(store.Dir())
-	due, err := store.RenewalDue(ctx)
-	if err != nil {
-		return s, err
-	}
-	if self := oplog.DeviceID(store.Device()); s.Device != self { // the device has a new key
-		s.Device, s.Trouble, s.TroubleAt, s.Ahead, s.Shared, s.Holders = self, TroubleNone, "", 0, 0, nil
-	}
-	brought, err := bundleHolders(ctx, store, s.Device)
-	if err != nil {
-		return s, err
-	}
-	standings, err := store.Standings(ctx)
-	if err != nil {
-		return s, err
-	}
-	gone, err := replaced(ctx, store, s.Peers)
-	if err != nil {
-		return s, err
-	}
-	counts := func(id oplog.DeviceID) bool { return standings[id] == sqlite.AdmissionMember && !gone[id] }
-	if err := s.dropForeign(ctx, store); err != nil {
-		return s, err
-	}
-	s.mergeHolders(brought, counts)
-	photos, err := unshared(ctx, store, counts)
-	if err != nil {
-		return s, err
-	}
-	s.countPhotos(photos)
-	if s.Clock, err = store.ClockOff(ctx); err != nil {
-		return s, err
-	}
-	if s.Own, err = store.Length(ctx); err != nil { // it may have grown since anybody was connected
-		return s, err
-	}
-	me, err := store.Me(ctx)
-	if err != nil {
-		return s, err
-	}
-	switch {
-	case me.Removed && standings[s.Device] != sqlite.AdmissionUnknown: // it may have been told before a restart
-		s.Trouble, s.TroubleAt = TroubleRevoked, ""
-	case s.copied(due, time.Time{}, time.Time{}):
-		s.Trouble, s.TroubleAt = TroubleCopied, ""
-	case !s.Connected && s.Trouble == TroubleCopied:
-		s.Trouble = TroubleNone
-	}
-	return s, nil
 }
 
 // KeyUsedTwice is what to say about [Status.KeyReused].

@@ -11,7 +11,6 @@ import (
 	"testing"
 
 	"settle.example/settle/app/replication"
-	"settle.example/settle/internal/test/earlier"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/command"
@@ -20,6 +19,7 @@ import (
 	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/marketplace/today"
+	"settle.example/settle/sync/replica/replicatest"
 )
 
 // callAsEarlier greets a service with protocol 2, and waits for the refusal.
@@ -104,7 +104,7 @@ func TestATransferFileOfVersion1IsImportedAndNamesItsComputer(t *testing.T) {
 	_, key, err := registrar.Identity(t.Context())
 	expect.NoError(t, err)
 	file := must(bundle(t, tom, replication.Exporting{}))
-	earlier.Rewrite(t, file, key)
+	replicatest.RewriteAsVersion1(t, file, key)
 
 	done := take(t, registrar, file)
 	expect.Equal(t, done.IsOutdated(), true)

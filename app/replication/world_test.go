@@ -151,7 +151,7 @@ func eventually(t testing.TB, what string, holds func() bool) {
 func member(t testing.TB, s *sqlite.Store) {
 	t.Helper()
 	eventually(t, "the device is a member", func() bool {
-		_, waits, err := replication.Waits(t.Context(), s)
+		_, waits, err := replication.WaitsToJoin(t.Context(), s)
 		return err == nil && !waits
 	})
 }
@@ -179,7 +179,7 @@ func once(t testing.TB, s *sqlite.Store, peers ...gossip.Address) {
 	t.Helper()
 	o := loopback()
 	o.Listen, o.Peers = "", peers
-	_, done, err := replication.Once(t.Context(), s, o, 30*time.Second)
+	_, done, err := replication.SyncOnce(t.Context(), s, o, 30*time.Second)
 	expect.NoError(t, err)
 	expect.Equal(t, done, true)
 }

@@ -20,17 +20,17 @@ import (
 	"settle.example/settle/marketplace/notice"
 )
 
-const pageName = "all-emails.html"
+const draftsPageName = "all-emails.html"
 
-// Advice says how to send the emails in a folder.
-const Advice = "In classic Outlook, open each .eml file and send it. For new Outlook or Outlook on the web, open " + pageName + ". " +
+// DraftsAdvice says how to send the emails in a folder.
+const DraftsAdvice = "In classic Outlook, open each .eml file and send it. For new Outlook or Outlook on the web, open " + draftsPageName + ". " +
 	SecureAdvice + " The files are not encrypted, so delete them when you have finished."
 
 // SecureAdvice is for drafts that may name a guest.
 const SecureAdvice = "If an email has details about a guest, make sure that its subject has [secure] in NHSmail."
 
-// FileName changes with what the draft says, so that an old file cannot stand for newer news.
-func FileName(d notice.Draft) string {
+// DraftName changes with what the draft says, so that an old file cannot stand for newer news.
+func DraftName(d notice.Draft) string {
 	words := strings.FieldsFunc(strings.ToLower(d.Who), func(r rune) bool { return !unicode.IsLetter(r) })
 	says := fmt.Append(nil, d.To, d.Sent)
 	if len(d.Sent) == 0 { // it is not a notice
@@ -39,8 +39,8 @@ func FileName(d notice.Draft) string {
 	return fmt.Sprintf("%.40s-%.4x.eml", strings.Join(words, "-"), sha256.Sum256(says))
 }
 
-// CheckFolder refuses a folder that has other files, which could be out-of-date drafts.
-func CheckFolder(folder string) error {
+// CheckEmptyFolder refuses a folder that has other files, which could be out-of-date drafts.
+func CheckEmptyFolder(folder string) error {
 	if files, _ := os.ReadDir(folder); len(files) > 0 {
 		return core.Errorf(core.Invalid, "The folder %s is not empty. Choose a new folder.", folder)
 	}
@@ -49,37 +49,37 @@ func CheckFolder(folder string) error {
 
 // NewFolder makes a private folder, unless it exists and is empty.
 func NewFolder(folder string) error {
-	if err := CheckFolder(folder); err != nil {
+	if err := CheckEmptyFolder(folder); err != nil {
 		return err
 	}
 	if err := os.MkdirAll(folder, 0o700); err != nil {
-		return core.Errorf(core.Unavailable, "%s", disk.Folder(folder, err))
+		return core.Errorf(core.Unavailable, "%s", disk.CannotCreateFolder(folder, err))
 	}
 	return nil
 }
 
 // Attachment is a file to send with one draft.
 type Attachment struct {
-	draft string // its [FileName]
-	file  email.File
+	draft string // its [DraftName]
+	file  email.Attachment
 }
 
-// Attach returns the attachment to [Save] with a draft.
-func Attach(d notice.Draft, file email.File) Attachment { return Attachment{FileName(d), file} }
+// Attach returns the attachment to [WriteDrafts] with a draft.
+func Attach(d notice.Draft, file email.Attachment) Attachment { return Attachment{DraftName(d), file} }
 
-// Save writes a file for each draft, and a page with all of them, for a lead to send from their own mailbox.
-func Save(ctx context.Context, folder string, all []notice.Draft, attachments ...Attachment) error {
+// WriteDrafts writes a file for each draft, and a page with all of them, for a lead to send from their own mailbox.
+func WriteDrafts(ctx context.Context, folder string, all []notice.Draft, attachments ...Attachment) error {
 	if err := NewFolder(folder); err != nil {
 		return err
 	}
-	var emails []email.Email
+	var emails []email.WebmailMessage
 	for _, d := range all {
-		listed := email.Email{Who: d.Who, To: d.To, Subject: d.Subject, Body: d.Body, Caution: d.Caution()}
-		theEmail, name := email.Draft{To: d.To, Subject: d.Subject, Body: d.Body + "\n", HTML: d.HTML}, FileName(d)
+		listed := email.WebmailMessage{Who: d.Who, To: d.To, Subject: d.Subject, Body: d.Body, Caution: d.Caution()}
+		message, name := email.Draft{To: d.To, Subject: d.Subject, Body: d.Body + "\n", HTML: d.HTML}, DraftName(d)
 		if i := slices.IndexFunc(attachments, func(a Attachment) bool { return a.draft == name }); i >= 0 {
 			file := attachments[i].file
 			beside := strings.TrimSuffix(name, ".eml") + "-" + file.Name // for webmail; it names the host, to prevent a mix-up
-			theEmail.Files, listed.Files = []email.File{file}, []string{beside}
+			message.Files, listed.Files = []email.Attachment{file}, []string{beside}
 			err := Write(ctx, filepath.Join(folder, beside), "The attachment", func(w io.Writer) error {
 				_, err := w.Write(file.Content)
 				return err
@@ -89,31 +89,31 @@ func Save(ctx context.Context, folder string, all []notice.Draft, attachments ..
 			}
 		}
 		emails = append(emails, listed)
-		err := Write(ctx, filepath.Join(folder, name), "The email", theEmail.Write)
+		err := Write(ctx, filepath.Join(folder, name), "The email", message.Write)
 		if err != nil {
 			return err
 		}
 	}
-	return Write(ctx, filepath.Join(folder, pageName), "The list of emails", func(w io.Writer) error {
-		return email.Write(w, emails)
+	return Write(ctx, filepath.Join(folder, draftsPageName), "The list of emails", func(w io.Writer) error {
+		return email.WriteWebmailPage(w, emails)
 	})
 }
 
-// In returns the drafts that have a file in a folder.
-func In(folder string, all []notice.Draft) (saved []notice.Draft) {
+// DraftsIn returns the drafts that have a file in a folder.
+func DraftsIn(folder string, all []notice.Draft) (saved []notice.Draft) {
 	for _, d := range all {
-		if _, err := os.Stat(filepath.Join(folder, FileName(d))); err == nil {
+		if _, err := os.Stat(filepath.Join(folder, DraftName(d))); err == nil {
 			saved = append(saved, d)
 		}
 	}
 	return saved
 }
 
-// Outdated warns of the emails in a folder that are no longer waiting. It is empty if there are none.
-func Outdated(folder string, waiting []notice.Draft) (warnings []string) {
+// OutdatedDrafts warns of the emails in a folder that are no longer waiting. It is empty if there are none.
+func OutdatedDrafts(folder string, waiting []notice.Draft) (warnings []string) {
 	files, _ := os.ReadDir(folder) // a missing folder has none
 	for _, f := range files {
-		if filepath.Ext(f.Name()) != ".eml" || slices.ContainsFunc(waiting, func(d notice.Draft) bool { return FileName(d) == f.Name() }) {
+		if filepath.Ext(f.Name()) != ".eml" || slices.ContainsFunc(waiting, func(d notice.Draft) bool { return DraftName(d) == f.Name() }) {
 			continue
 		}
 		content, _ := os.ReadFile(filepath.Join(folder, f.Name()))
@@ -125,8 +125,8 @@ func Outdated(folder string, waiting []notice.Draft) (warnings []string) {
 	return warnings
 }
 
-// Sent returns the command that records that the drafts have been sent.
-func Sent(all []notice.Draft) (c bookings.RecordNotices) {
+// RecordDraftsSent returns the command that records that the drafts have been sent.
+func RecordDraftsSent(all []notice.Draft) (c bookings.RecordNotices) {
 	for _, d := range all {
 		c = append(c, d.Sent...)
 	}

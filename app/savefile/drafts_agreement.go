@@ -17,17 +17,17 @@ import (
 	"settle.example/settle/marketplace/rooms"
 )
 
-// Source is the store.
-type Source interface {
-	payment.Source
+// AgreementSource is the store.
+type AgreementSource interface {
+	payment.StaySource
 	accesslog.Recorder
 	Me(ctx context.Context) (command.Me, error)
 	BookingDetail(ctx context.Context, id core.ID) (bookings.BookingDetail, error)
 	RoomDetail(ctx context.Context, id core.ID) (rooms.RoomDetail, error)
 }
 
-// WithAgreements returns the drafts for some notices, and the lodger agreements to [Save] with them. It adds each agreement to the access log.
-func WithAgreements(ctx context.Context, from Source, all []notice.Notice, now time.Time) (_ []notice.Draft, agreements []Attachment, _ error) {
+// DraftsWithAgreements returns the drafts for some notices, and the lodger agreements to [WriteDrafts] with them. It adds each agreement to the access log.
+func DraftsWithAgreements(ctx context.Context, from AgreementSource, all []notice.Notice, now time.Time) (_ []notice.Draft, agreements []Attachment, _ error) {
 	sheet, at := notice.CallSheet(all), core.InstantOf(now)
 	for i := range sheet {
 		n, suits := sheet[i].WithAgreement()
@@ -46,21 +46,21 @@ func WithAgreements(ctx context.Context, from Source, all []notice.Notice, now t
 }
 
 // readAgreement returns nil unless the user manages the booking and can read its guests' names.
-func readAgreement(ctx context.Context, from Source, booking core.ID, now time.Time) (*email.File, error) {
+func readAgreement(ctx context.Context, from AgreementSource, booking core.ID, now time.Time) (*email.Attachment, error) {
 	b, err := from.BookingDetail(ctx, booking)
 	if err != nil || b.Side == core.SideNone || len(b.Names) == 0 {
 		return nil, err
 	}
 	me, meErr := from.Me(ctx)
 	room, roomErr := from.RoomDetail(ctx, b.Room)
-	pay, payErr := payment.Read(ctx, from, &b)
+	pay, payErr := payment.ReadStay(ctx, from, &b)
 	if err := cmp.Or(meErr, roomErr, payErr); err != nil {
 		return nil, err
 	}
-	page := report.AgreementWith(&b, &room, pay.ForAgreement(), me.System, now).MadeBy(me)
-	file, write := email.File{Name: "agreement.pdf", MediaType: "application/pdf"}, report.WritePDF
+	page := report.Agreement(&b, &room, pay.ForAgreement(), me.System, now).MadeBy(me)
+	file, write := email.Attachment{Name: "agreement.pdf", MediaType: "application/pdf"}, report.WritePDF
 	if report.PDFWarning(page) != "" {
-		file, write = email.File{Name: "agreement.html", MediaType: "text/html; charset=utf-8"}, report.WriteHTML
+		file, write = email.Attachment{Name: "agreement.html", MediaType: "text/html; charset=utf-8"}, report.WriteHTML
 	}
 	var content bytes.Buffer
 	if err := cmp.Or(write(&content, page), accesslog.OfAgreement(&b.Fold.Facts).Record(ctx, from)); err != nil {

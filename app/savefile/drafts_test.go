@@ -28,7 +28,7 @@ func draft(booking byte) notice.Draft {
 func saved(t *testing.T, d notice.Draft, name string) string {
 	t.Helper()
 	folder := filepath.Join(t.TempDir(), "new")
-	expect.NoError(t, savefile.Save(t.Context(), folder, []notice.Draft{d}))
+	expect.NoError(t, savefile.WriteDrafts(t.Context(), folder, []notice.Draft{d}))
 	content, err := os.ReadFile(filepath.Join(folder, name))
 	expect.NoError(t, err)
 	return string(content)
@@ -36,7 +36,7 @@ func saved(t *testing.T, d notice.Draft, name string) string {
 
 func TestAFileIsTheWholeEmailUnsent(t *testing.T) {
 	d := draft(1)
-	email, err := mail.ReadMessage(strings.NewReader(saved(t, d, savefile.FileName(d))))
+	email, err := mail.ReadMessage(strings.NewReader(saved(t, d, savefile.DraftName(d))))
 	expect.NoError(t, err)
 	subject, err := new(mime.WordDecoder).DecodeHeader(email.Header.Get("Subject"))
 	expect.NoError(t, err)
@@ -44,7 +44,7 @@ func TestAFileIsTheWholeEmailUnsent(t *testing.T) {
 	expect.NoError(t, err)
 	expect.Equal(t, []string{email.Header.Get("X-Unsent"), email.Header.Get("To"), subject}, []string{"1", d.To, d.Subject})
 	expect.Equal(t, strings.ReplaceAll(string(body), "\r\n", "\n"), d.Body+"\n")
-	expect.Lacks(t, savefile.FileName(d), "/")
+	expect.Lacks(t, savefile.DraftName(d), "/")
 }
 
 func TestThePageKeepsTheTextOutOfItsLinks(t *testing.T) {
@@ -56,10 +56,10 @@ func TestThePageKeepsTheTextOutOfItsLinks(t *testing.T) {
 
 func TestOnlyWhatWasSavedCanBeMarkedAsSent(t *testing.T) {
 	folder, all := t.TempDir(), []notice.Draft{draft(1), draft(2), draft(3), draft(4)}
-	expect.NoError(t, savefile.Save(t.Context(), folder, all))
-	expect.NoError(t, os.Remove(filepath.Join(folder, savefile.FileName(all[1]))))
+	expect.NoError(t, savefile.WriteDrafts(t.Context(), folder, all))
+	expect.NoError(t, os.Remove(filepath.Join(folder, savefile.DraftName(all[1]))))
 	all[2].Sent[0].Key.Cause++ // the flight has changed again
 	all[3].To = "corrected@example.org"
-	expect.Equal(t, savefile.Sent(savefile.In(folder, all)), all[0].Sent)
-	expect.Equal(t, core.CodeOf(savefile.Save(t.Context(), folder, all)), core.Invalid, "old drafts could be sent by mistake")
+	expect.Equal(t, savefile.RecordDraftsSent(savefile.DraftsIn(folder, all)), all[0].Sent)
+	expect.Equal(t, core.CodeOf(savefile.WriteDrafts(t.Context(), folder, all)), core.Invalid, "old drafts could be sent by mistake")
 }

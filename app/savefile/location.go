@@ -23,8 +23,8 @@ type Settings interface {
 	Setting(ctx context.Context, key string) (string, error)
 }
 
-// IsShared reports whether a path is in the scheme's shared folder. If a drive does not respond, only names are compared.
-func IsShared(ctx context.Context, s Settings, path string) bool {
+// InSharedFolder reports whether a path is in the scheme's shared folder. If a drive does not respond, only names are compared.
+func InSharedFolder(ctx context.Context, s Settings, path string) bool {
 	shared, err := s.Setting(ctx, computer.SettingFolder)
 	if err != nil || shared == "" {
 		return false
@@ -47,7 +47,7 @@ func IsShared(ctx context.Context, s Settings, path string) bool {
 
 // RefuseInvitation fails if an invitation would be saved in the shared folder.
 func RefuseInvitation(ctx context.Context, s Settings, path string) error {
-	if !IsShared(ctx, s, path) {
+	if !InSharedFolder(ctx, s, path) {
 		return nil
 	}
 	return core.Errorf(core.Refused, "Do not save an invitation in the shared folder, because anyone who "+
@@ -74,15 +74,15 @@ func Within(path, outer string) bool {
 // OnThisComputer reports whether a folder would be lost with this computer, as far as Settle can tell.
 func OnThisComputer(folder string) bool {
 	home, err := os.UserHomeDir()
-	if err != nil || disk.By(folder) != "" {
+	if err != nil || disk.SyncedBy(folder) != "" {
 		return false
 	}
 	drive := filepath.VolumeName(home) // only on Windows
 	return Within(folder, home) || drive != "" && strings.EqualFold(drive, filepath.VolumeName(folder))
 }
 
-// ForBackups suggests a folder: the user's work OneDrive or network drive or, failing those, one on this computer.
-func ForBackups() string {
+// SuggestBackupFolder suggests a folder: the user's work OneDrive or network drive or, failing those, one on this computer.
+func SuggestBackupFolder() string {
 	home, _ := os.UserHomeDir() // an empty name is passed over
 	for _, folder := range []string{os.Getenv("OneDriveCommercial"), os.Getenv("HOMESHARE"), filepath.Join(home, "Documents"), home} {
 		if info, err := os.Stat(folder); err == nil && info.IsDir() && filepath.IsAbs(folder) {

@@ -24,8 +24,8 @@ func TestWhatIsInTheSharedFolder(t *testing.T) {
 		paths["link/new/a.csv"] = true
 	}
 	for path, want := range paths {
-		expect.Equal(t, savefile.IsShared(t.Context(), sharing(filepath.Join(root, "Teams")), path), want, path)
-		expect.Equal(t, savefile.IsShared(t.Context(), sharing(""), path), false, path)
+		expect.Equal(t, savefile.InSharedFolder(t.Context(), sharing(filepath.Join(root, "Teams")), path), want, path)
+		expect.Equal(t, savefile.InSharedFolder(t.Context(), sharing(""), path), false, path)
 	}
 }
 
@@ -36,11 +36,11 @@ func TestBackupsAreSuggestedAwayFromThisComputer(t *testing.T) {
 	for name, value := range map[string]string{"HOME": home, "USERPROFILE": home, "HOMESHARE": "", "OneDriveCommercial": ""} {
 		t.Setenv(name, value)
 	}
-	expect.Equal(t, savefile.ForBackups(), documents)
+	expect.Equal(t, savefile.SuggestBackupFolder(), documents)
 	expect.Equal(t, savefile.OnThisComputer(documents), true)
 	t.Setenv("HOMESHARE", drive)
-	expect.Equal(t, savefile.ForBackups(), drive)
+	expect.Equal(t, savefile.SuggestBackupFolder(), drive)
 	t.Setenv("OneDriveCommercial", oneDrive)
-	expect.Equal(t, savefile.ForBackups(), oneDrive)
+	expect.Equal(t, savefile.SuggestBackupFolder(), oneDrive)
 	expect.Equal(t, savefile.OnThisComputer(oneDrive), false)
 }

@@ -65,7 +65,7 @@ func (c *completeCmd) Run(e *cli.Env) error {
 	}
 	p := &cli.Paper{W: e.Out}
 	for _, w := range candidates(e.Model, words) {
-		p.F("%s\n", w)
+		p.Printf("%s\n", w)
 	}
 	return p.Err
 }

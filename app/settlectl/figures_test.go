@@ -200,7 +200,7 @@ func (y *demoYear) pages(t *testing.T) {
 	months := tallies(y.nights, func(n night) string { return n.under("month") })
 	for month, want := range months {
 		got := tally{People: want.People}
-		for _, s := range must(y.store.Stays(t.Context(), nights.NightsFilter{WithMonth: must(core.ParseDate(month + "-01"))})) {
+		for _, s := range must(y.store.Stays(t.Context(), nights.Filter{WithMonth: must(core.ParseDate(month + "-01"))})) {
 			got.Nights, got.Planned = got.Nights+s.Paid.Nights(), got.Planned+s.Planned.Nights()
 			got.Rent, got.Saving = got.Rent+int(s.Rent()), got.Saving+int(s.Saving())
 		}
@@ -284,7 +284,7 @@ func (y *demoYear) tax(t *testing.T) {
 		if !maps.Equal(got, want) {
 			t.Errorf("the tax page of %s says %v, want %v", host, got, want)
 		}
-		f := nights.NightsFilter{By: nights.ByMonth}
+		f := nights.Filter{By: nights.ByMonth}
 		if !slices.Equal(must(s.Nights(t.Context(), f)), must(y.store.Nights(t.Context(), f))) {
 			t.Errorf("the computer of %s has another report", host)
 		}

@@ -10,7 +10,7 @@ import (
 )
 
 func TestEveryExampleParsesAndIsInItsCommandsHelp(t *testing.T) {
-	for _, example := range cli.Examples {
+	for _, example := range examples {
 		shell := csv.NewReader(strings.NewReader(strings.TrimPrefix(example, "settlectl ")))
 		shell.Comma = ' '
 		args, err := shell.Read()

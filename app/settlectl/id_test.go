@@ -71,7 +71,7 @@ func TestAListIsReadPageByPage(t *testing.T) {
 		"all": {0, 0, 2500, 0}, "some": {10, 0, 10, 0}, "more than a page": {1500, 100, 1500, 100}, "the end": {0, 2400, 100, 2400}, "nothing": {0, 2500, 0, 0},
 	} {
 		t.Run(name, func(t *testing.T) {
-			got, err := cli.Pages(c.limit, c.offset, read)
+			got, err := cli.ReadPages(c.limit, c.offset, read)
 			if err != nil || len(got) != c.rows || len(got) > 0 && got[0] != c.first {
 				t.Errorf("%d rows, %v", len(got), err)
 			}

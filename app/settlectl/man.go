@@ -15,22 +15,22 @@ type manCmd struct{}
 // Run prints it in the man macros of roff.
 func (c *manCmd) Run(e *cli.Env) error {
 	p := &cli.Paper{W: e.Out}
-	p.F(".TH SETTLECTL 1 \"\" \"Settle %s\" \"Settle\"\n", setup.Version)
-	p.Section("NAME", "settlectl \\- command line tool to find rooms and volunteer help for colleagues from overseas")
-	p.Section("SYNOPSIS", ".B settlectl\n[\\fIflags\\fR] \\fIcommand\\fR")
-	p.Section("DESCRIPTION", roff(description)+"\n"+roff(manDescription))
-	p.F(".SH FLAGS\n")
-	flags(p, e.Model.Flags)
+	p.Printf(".TH SETTLECTL 1 \"\" \"Settle %s\" \"Settle\"\n", setup.Version)
+	writeSection(p, "NAME", "settlectl \\- command line tool to find rooms and volunteer help for colleagues from overseas")
+	writeSection(p, "SYNOPSIS", ".B settlectl\n[\\fIflags\\fR] \\fIcommand\\fR")
+	writeSection(p, "DESCRIPTION", roff(description)+"\n"+roff(manDescription))
+	p.Printf(".SH FLAGS\n")
+	writeFlags(p, e.Model.Flags)
 	for _, g := range groups {
-		p.F(".SH %s\n", strings.ToUpper(roff(g.Title)))
+		p.Printf(".SH %s\n", strings.ToUpper(roff(g.Title)))
 		for _, n := range e.Model.Children {
 			if n.Group != nil && n.Group.Key == g.Key && !n.Hidden {
-				paperCommand(p, n)
+				writeCommand(p, n)
 			}
 		}
 	}
 	for _, s := range manSections {
-		p.Section(s[0], s[1])
+		writeSection(p, s[0], s[1])
 	}
 	return p.Err
 }
@@ -56,10 +56,10 @@ var manSections = [][2]string{
 		"keep the key out of the computer's password store, for example on a server or in a script."},
 	{"FILES", ".IP \"Linux\" 10\n$XDG_DATA_HOME/settle, or ~/.local/share/settle if that variable is not set\n.IP \"macOS\" " +
 		"10\n~/Library/Application Support/Settle\n.IP \"Windows\" 10\n%LocalAppData%\\eSettle"},
-	{"EXAMPLES", ".nf\n" + roff(strings.Join(cli.Examples, "\n")) + "\n.fi"},
+	{"EXAMPLES", ".nf\n" + roff(strings.Join(examples, "\n")) + "\n.fi"},
 }
 
-func flags(p *cli.Paper, flags []*kong.Flag) {
+func writeFlags(p *cli.Paper, flags []*kong.Flag) {
 	for _, f := range flags {
 		if f.Hidden {
 			continue
@@ -68,12 +68,12 @@ func flags(p *cli.Paper, flags []*kong.Flag) {
 		if !f.IsBool() {
 			value = " \\fI" + roff(f.FormatPlaceHolder()) + "\\fR"
 		}
-		p.F(".TP\n\\fB\\-\\-%s\\fR%s\n%s\n", roff(f.Name), value, roff(f.Help))
+		p.Printf(".TP\n\\fB\\-\\-%s\\fR%s\n%s\n", roff(f.Name), value, roff(f.Help))
 	}
 }
 
-// paperCommand writes a command with its arguments and flags, or its subcommands.
-func paperCommand(p *cli.Paper, n *kong.Node) {
+// writeCommand writes a command with its arguments and flags, or its subcommands.
+func writeCommand(p *cli.Paper, n *kong.Node) {
 	var leaves []*kong.Node
 	if leaves = n.Leaves(true); len(leaves) == 0 {
 		leaves = []*kong.Node{n}
@@ -83,8 +83,8 @@ func paperCommand(p *cli.Paper, n *kong.Node) {
 		for _, a := range leaf.Positional {
 			arguments += " \\fI" + roff(strings.ToUpper(a.Name)) + "\\fR"
 		}
-		p.F(".SS settlectl %s%s\n%s\n", roff(cli.Path(leaf)), arguments, roff(leaf.Help))
-		flags(p, leaf.Flags)
+		p.Printf(".SS settlectl %s%s\n%s\n", roff(cli.CommandPath(leaf)), arguments, roff(leaf.Help))
+		writeFlags(p, leaf.Flags)
 	}
 }
 
@@ -96,3 +96,5 @@ func roff(s string) string {
 	}
 	return s
 }
+
+func writeSection(p *cli.Paper, name, text string) { p.Printf(".SH %s\n%s\n", name, text) }

@@ -4,7 +4,6 @@ import (
 	"testing"
 
 	"settle.example/settle/app/settlectl/admincmd"
-	"settle.example/settle/app/settlectl/cli"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -23,7 +22,7 @@ func TestWhatANewKeyCameTo(t *testing.T) {
 			"4 changes were made after the data folder was copied. Changes made with the old key since then are no longer valid on any computer. 1 change has been saved again with the new key. 2 could not be saved again, so check your most recent work. 1 did not need to be saved again. Earlier changes are not affected.",
 		},
 	} {
-		if got := cli.Renewed(c.done); got != c.want {
+		if got := admincmd.RenewalSummary(c.done); got != c.want {
 			t.Errorf("%s: it says %q", name, got)
 		}
 	}

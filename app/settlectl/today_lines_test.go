@@ -12,6 +12,6 @@ import (
 
 func TestTasksToAnswerGiveTheirCommand(t *testing.T) {
 	id := core.ID{0x1a, 0x2b}
-	expect.Equal(t, guestcmd.AnswerLines(command.Task{Kind: command.TaskAnswerRequest, About: id})[0], "Accept: settlectl book accept "+cli.Short(id))
-	expect.Equal(t, guestcmd.AnswerLines(command.Task{Kind: command.TaskConfirmBooking, About: id}), []string{"Confirm: settlectl book confirm " + cli.Short(id)})
+	expect.Equal(t, guestcmd.AnswerLines(command.Task{Kind: command.TaskAnswerRequest, About: id})[0], "Accept: settlectl book accept "+cli.ShortID(id))
+	expect.Equal(t, guestcmd.AnswerLines(command.Task{Kind: command.TaskConfirmBooking, About: id}), []string{"Confirm: settlectl book confirm " + cli.ShortID(id)})
 }

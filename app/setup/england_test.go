@@ -51,7 +51,7 @@ func importRooms(t *testing.T, s *sqlite.Store, rows ...string) (*intake.Plan, [
 	expect.NoError(t, err)
 	options := intake.RoomsBy(viewOf(t, s))
 	options.All = map[string]string{intake.AskSupply: "home"}
-	plan, err := intake.IntakeRooms(t.Context(), s, table, options)
+	plan, err := intake.PlanRooms(t.Context(), s, table, options)
 	expect.NoError(t, err)
 	_, err = plan.Apply(t.Context(), s, nil)
 	expect.NoError(t, err)

@@ -12,7 +12,7 @@ import (
 // Options returns the options for opening, founding or restoring: the OS keyring if any, the passphrase if not empty,
 // and now as the current time if not zero.
 func Options(now time.Time, passphrase string) sqlite.Options {
-	o := sqlite.Options{Passphrase: passphrase, Vault: System(), MachineID: machineID()}
+	o := sqlite.Options{Passphrase: passphrase, Vault: Keyring(), MachineID: machineID()}
 	o.DiskID, o.FirstSettings, o.VaultForgets = diskID, firstSettings(runtime.GOOS), NeedsPassphrase
 	if dir, err := Folder(); err == nil {
 		o.Folder = dir

@@ -88,7 +88,7 @@ func (w *world) checkEnd() {
 		if m.mayWrite() {
 			w.checkHeld(m)
 			for _, r := range m.state.rooms() {
-				if due, err := duty.RoomDuties(m.view(), r); err == nil && len(due) > 0 && m.refused(due) == "" {
+				if due, err := duty.OfRoom(m.view(), r); err == nil && len(due) > 0 && m.refused(due) == "" {
 					w.fail("%s machine still has to write %s", m.name, due[0].Fact.Kind())
 				}
 			}

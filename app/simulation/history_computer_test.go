@@ -13,7 +13,6 @@ import (
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/markettest"
 	"settle.example/settle/marketplace/members"
-	"settle.example/settle/marketplace/query"
 	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/sync/gossip"
@@ -21,7 +20,7 @@ import (
 
 func today() core.Date { return core.DateOf(time.Now()) }
 
-func (h *story) install(name string) *computer {
+func (h *story) install(name string) *station {
 	c := h.newComputer(name)
 	c.name, c.machine = name, c.host
 	return c
@@ -34,24 +33,24 @@ func (h *story) setUp() {
 		System: "Surrey", Person: c.name, Org: f.Org, Orgs: f.Orgs, Cap: f.Cap,
 		Roles: core.RoleCoordinator | core.RoleRegistrar,
 	}, c.options()))(h)
-	h.coordinator, h.desks, h.recovery = c, []*computer{c}, filepath.Join(h.TempDir(), "safe")
+	h.coordinator, h.desks, h.recovery = c, []*station{c}, filepath.Join(h.TempDir(), "safe")
 	h.ok(os.Rename(filepath.Join(c.dir, sqlite.RecoveryName), h.recovery))
 
 	h.node, h.named = h.install("Node"), h.oneIn(2)
 	h.note("the node manages calendars: %t", h.named)
 	h.admit(c, h.node, members.InvitePerson{Name: "Node", Org: f.Org, Roles: core.RoleVolunteer})
-	member := func(name string, role core.Roles) *computer {
+	member := func(name string, role core.Roles) *station {
 		desk := h.install(name)
 		h.admit(c, desk, members.InvitePerson{Name: name, Org: f.Org, Roles: role})
 		h.desks = append(h.desks, desk)
 		return desk
 	}
-	h.leads = []*computer{member("Lea", core.RoleLead), member("Leo", core.RoleLead)}
-	h.hosts = []*computer{member("Hana", core.RoleHost), member("Hugo", core.RoleHost)}
+	h.leads = []*station{member("Lea", core.RoleLead), member("Leo", core.RoleLead)}
+	h.hosts = []*station{member("Hana", core.RoleHost), member("Hugo", core.RoleHost)}
 }
 
 // admit invites a computer, which joins in its usual folder. The node has nobody to call, so it uses a transfer file.
-func (h *story) admit(registrar, c *computer, who members.InvitePerson) {
+func (h *story) admit(registrar, c *station, who members.InvitePerson) {
 	made := must(h.store(registrar).Invite(h.Context(), who))(h)
 	i := replication.Invitation{Invitation: made}
 	h.note("%s joins", c.name)
@@ -75,20 +74,20 @@ func (h *story) admit(registrar, c *computer, who members.InvitePerson) {
 	}
 }
 
-func (h *story) network(c *computer) replication.Options {
+func (h *story) network(c *station) replication.Options {
 	return replication.Options{Clock: c.now, Tune: func(g *gossip.Config) {
 		g.Network, g.Limits = h.net.Machine(c.host), gossip.Loopback().Limits
 	}}
 }
 
 // start opens Settle, or starts the service.
-func (h *story) start(c *computer) {
+func (h *story) start(c *station) {
 	if h.store(c); c == h.node {
 		h.listen(c)
 	}
 }
 
-func (h *story) listen(c *computer) {
+func (h *story) listen(c *station) {
 	o := h.network(c)
 	o.Listen, o.AlwaysOn = c.address(), c == h.node
 	c.session = replication.Connect(h.Context(), h.store(c), o, nil)
@@ -96,7 +95,7 @@ func (h *story) listen(c *computer) {
 }
 
 // copyOf copies a folder while Settle is closed.
-func (h *story) copyOf(c *computer) string {
+func (h *story) copyOf(c *station) string {
 	h.note("%s's folder is copied", c.name)
 	defer h.start(c)
 	return h.image(c)
@@ -110,7 +109,7 @@ func (h *story) wait(d time.Duration) {
 }
 
 // call does what settlectl sync --once does. If Settle says that everything is shared, the model believes it.
-func (h *story) call(c, peer *computer) bool {
+func (h *story) call(c, peer *station) bool {
 	if h.drive != nil && peer == h.node {
 		return h.shareByFolder(c)
 	}
@@ -118,7 +117,7 @@ func (h *story) call(c, peer *computer) bool {
 	if peer != h.node || len(must(h.store(c).Addresses(h.Context()))(h)) == 0 { // Settle must remember the node
 		o.Peers = []gossip.Address{at(peer)}
 	}
-	status, done, err := replication.Once(h.Context(), h.store(c), o, 5*time.Second)
+	status, done, err := replication.SyncOnce(h.Context(), h.store(c), o, 5*time.Second)
 	h.ok(err)
 	if !done {
 		h.note("%s calls %s and is not up to date (trouble %q, %d waiting)", c.name, peer.name, status.Trouble, status.Waits())
@@ -132,7 +131,7 @@ func (h *story) call(c, peer *computer) bool {
 }
 
 // connect lets computers call the node, one after another.
-func (h *story) connect(all ...*computer) {
+func (h *story) connect(all ...*station) {
 	for _, c := range all {
 		if c != h.node {
 			h.call(c, h.node)
@@ -140,12 +139,12 @@ func (h *story) connect(all ...*computer) {
 	}
 }
 
-func (h *story) everyone() []*computer { return append(slices.Clone(h.desks), h.node) }
+func (h *story) everyone() []*station { return append(slices.Clone(h.desks), h.node) }
 
 // catchUp connects all computers until they have nothing more for each other.
 func (h *story) catchUp() {
 	h.Helper()
-	done := map[*computer]bool{}
+	done := map[*station]bool{}
 	order := shuffled(h, h.desks)
 	for range 8 {
 		quiet := true
@@ -164,7 +163,7 @@ func (h *story) catchUp() {
 }
 
 // missesParts reports whether the node has details for which a computer is waiting.
-func (h *story) missesParts(c *computer) bool {
+func (h *story) missesParts(c *station) bool {
 	return slices.ContainsFunc(must(h.store(c).Owed(h.Context(), 1000))(h), func(at sqlite.Place) bool {
 		_, there, err := h.store(h.node).Part(h.Context(), at)
 		h.ok(err)
@@ -172,7 +171,7 @@ func (h *story) missesParts(c *computer) bool {
 	})
 }
 
-func (h *story) tasks(c *computer) []command.Task {
+func (h *story) tasks(c *station) []command.Task {
 	return must(h.store(c).Today(h.Context()))(h).Tasks
 }
 
@@ -182,7 +181,7 @@ func (h *story) followAdvice() {
 	for _, c := range h.desks {
 		for _, task := range h.tasks(c) {
 			switch task.Kind {
-			case query.TaskKeeperGone, query.TaskWriteAgain, command.TaskTypeAddress:
+			case command.TaskKeeperGone, command.TaskWriteAgain, command.TaskTypeAddress:
 				h.note("%s follows: %s. %s", c.name, task.Title, task.Detail)
 				command := task.Ways()[0].Do
 				if give, ok := command.(rooms.GiveAddress); ok {
@@ -194,7 +193,7 @@ func (h *story) followAdvice() {
 			case "booking_undone":
 				h.note("%s reads: %s. %s", c.name, task.Title, task.Detail)
 				h.agreeAgain(c, task.About)
-			case query.TaskWrittenAgain:
+			case command.TaskWrittenAgain:
 				h.note("%s reads: %s. %s", c.name, task.Title, task.Detail)
 			}
 		}
@@ -202,7 +201,7 @@ func (h *story) followAdvice() {
 }
 
 // agreeAgain asks the host to accept again, if the task is for the guest's own lead.
-func (h *story) agreeAgain(lead *computer, booking core.ID) {
+func (h *story) agreeAgain(lead *station, booking core.ID) {
 	g := find(h.guests, func(g *guest) bool { return g.lead == lead && h.bookingOf(lead, g).Booking == booking })
 	if g == nil || g.cancelled {
 		return

@@ -20,7 +20,7 @@ type drive struct {
 }
 
 // visit makes one pass.
-func (h *story) visit(c *computer) {
+func (h *story) visit(c *station) {
 	if !h.drive.reliable {
 		h.syncBadly()
 	}
@@ -63,7 +63,7 @@ func (h *story) deliverLateFiles() {
 }
 
 // shareByFolder lets a desktop and the node take turns, through faults at first, until they hold the same.
-func (h *story) shareByFolder(c *computer) bool {
+func (h *story) shareByFolder(c *station) bool {
 	h.deliverLateFiles()
 	if h.node.open == nil { // its file is damaged
 		h.visit(c)
@@ -75,7 +75,7 @@ func (h *story) shareByFolder(c *computer) bool {
 		h.visit(h.node)
 		if h.digest(c) == h.digest(h.node) && !h.missesParts(c) {
 			h.note("%s shares through the folder", c.name)
-			shared := must(replication.Now(h.Context(), h.store(c)))(h).Waits() == 0
+			shared := must(replication.CurrentStatus(h.Context(), h.store(c)))(h).Waits() == 0
 			for _, f := range h.facts {
 				f.shared = f.shared || shared && f.by == c
 			}
@@ -83,7 +83,7 @@ func (h *story) shareByFolder(c *computer) bool {
 		}
 		pass(time.Second)
 		if turn == 2 { // instead of waiting for receipts
-			for _, each := range []*computer{c, h.node} {
+			for _, each := range []*station{c, h.node} {
 				must(replication.SharedFolder(h.store(each), each.now).Flush(h.Context()))(h)
 			}
 		}

@@ -283,7 +283,7 @@ func (m *machine) runDuties() {
 			if h.folded == nil || h.folded.room == nil || !m.concerned(h.folded.room) {
 				continue
 			}
-			drafts, err := duty.RoomDuties(m.view(), h.folded.room)
+			drafts, err := duty.OfRoom(m.view(), h.folded.room)
 			if err == nil {
 				due = append(due, drafts...)
 			}

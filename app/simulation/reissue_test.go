@@ -99,7 +99,7 @@ func (r *reissue) entry(t torn) {
 			d.Subject = other
 		}
 	}
-	amend.Rewrite(fact, r.ids, r.refs)
+	amend.RewriteIDs(fact, r.ids, r.refs)
 	if refs := r.write(d); len(refs) == 1 {
 		r.refs[t.Ref] = refs[0]
 		r.ids[core.SubjectOf(t.Ref)] = core.SubjectOf(refs[0])

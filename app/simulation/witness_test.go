@@ -5,8 +5,8 @@ package simulation_test
 import (
 	"slices"
 
-	"settle.example/settle/marketplace/amend"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/sync/oplog"
 )
 
@@ -39,7 +39,7 @@ func (m *machine) answers() []core.Draft {
 	if _, ok := m.state.sys.ActorOf(m.id()); !ok {
 		return nil
 	}
-	return amend.Answers(m.state.sys.System, m.view().Next(0), core.Memory{
+	return members.LogHeldDrafts(m.state.sys.System, m.view().Next(0), core.LogMemory{
 		Held: m.heldBy,
 		Wrote: func(id core.DeviceID) (uint64, bool) {
 			return m.state.seqs[oplog.DeviceID(id)], slices.ContainsFunc(m.former, func(f former) bool { return f.device == oplog.DeviceID(id) })

@@ -120,7 +120,7 @@ func (w *world) found() {
 		case i == 0:
 			f := markettest.Founding(core.DateOf(start))
 			f.Device, f.Rehearsal = m.id(), false
-			m.write(rooms.FoundingDrafts(f)...)
+			m.write(rooms.SystemFoundingDrafts(f)...)
 		case p.second != "":
 			old := w.named(p.second)
 			m.write(old.names(m))

@@ -24,8 +24,8 @@ import (
 	"settle.example/settle/sync/replica"
 )
 
-// computer is a data folder at an address.
-type computer struct {
+// station is a data folder at an address.
+type station struct {
 	name, dir, host string
 	machine         string // its hardware's ID; empty if Settle cannot tell
 	skew            time.Duration
@@ -35,23 +35,23 @@ type computer struct {
 	session         *replication.Session // nil unless it stays connected through a change of key
 }
 
-func (c *computer) now() time.Time          { return time.Now().Add(c.skew) }
-func (c *computer) options() sqlite.Options { return sqlite.Options{Now: c.now, MachineID: c.machine} }
-func (c *computer) address() string         { return c.host + ":7946" }
+func (c *station) now() time.Time          { return time.Now().Add(c.skew) }
+func (c *station) options() sqlite.Options { return sqlite.Options{Now: c.now, MachineID: c.machine} }
+func (c *station) address() string         { return c.host + ":7946" }
 
 func (y *year) newHost() string {
 	y.hosts++
 	return fmt.Sprintf("10.0.%d.%d", y.hosts/200, 1+y.hosts%200)
 }
 
-func (y *year) newComputer(kind string) *computer {
-	c := &computer{name: fmt.Sprint(kind, " ", len(y.all)), dir: y.TempDir(), host: y.newHost()}
+func (y *year) newComputer(kind string) *station {
+	c := &station{name: fmt.Sprint(kind, " ", len(y.all)), dir: y.TempDir(), host: y.newHost()}
 	y.all = append(y.all, c)
 	return c
 }
 
 // store switches a computer on.
-func (y *year) store(c *computer) *sqlite.Store {
+func (y *year) store(c *station) *sqlite.Store {
 	if c.open == nil {
 		var err error
 		c.open, err = sqlite.Open(y.Context(), c.dir, c.options())
@@ -60,7 +60,7 @@ func (y *year) store(c *computer) *sqlite.Store {
 	return c.open
 }
 
-func (y *year) shut(c *computer) {
+func (y *year) shut(c *station) {
 	if c.session != nil {
 		c.session.Close()
 	}
@@ -103,7 +103,7 @@ func (l fillable) Store(ctx context.Context, runs []*oplog.Run) (replica.Stored,
 	return l.Log.Store(ctx, runs)
 }
 
-func (y *year) serve(n *computer) {
+func (y *year) serve(n *station) {
 	var err error
 	n.node, err = replication.Start(y.Context(), y.store(n), replication.Options{Listen: n.address(), AlwaysOn: true, Tune: func(g *gossip.Config) {
 		g.Network, g.Log, g.Limits = y.net.Machine(n.host), fillable{g.Log, &n.full}, gossip.Loopback().Limits
@@ -112,9 +112,9 @@ func (y *year) serve(n *computer) {
 }
 
 // sync does what settlectl sync --once does.
-func (y *year) sync(c *computer, peers ...gossip.Address) (replication.Status, bool) {
+func (y *year) sync(c *station, peers ...gossip.Address) (replication.Status, bool) {
 	defer y.shut(c)
-	status, done, err := replication.Once(y.Context(), y.store(c), replication.Options{Clock: c.now, Peers: peers, Tune: func(g *gossip.Config) {
+	status, done, err := replication.SyncOnce(y.Context(), y.store(c), replication.Options{Clock: c.now, Peers: peers, Tune: func(g *gossip.Config) {
 		g.Network = y.net.Machine(c.host)
 	}}, 5*time.Second)
 	y.ok(err)
@@ -122,7 +122,7 @@ func (y *year) sync(c *computer, peers ...gossip.Address) (replication.Status, b
 }
 
 // share is a sync that has to succeed.
-func (y *year) share(c *computer, peers ...gossip.Address) replication.Status {
+func (y *year) share(c *station, peers ...gossip.Address) replication.Status {
 	y.Helper()
 	status, done := y.sync(c, peers...)
 	if !done {
@@ -133,7 +133,7 @@ func (y *year) share(c *computer, peers ...gossip.Address) replication.Status {
 }
 
 // refused is a sync that has to fail for a cause.
-func (y *year) refused(c *computer, cause replication.Trouble) replication.Status {
+func (y *year) refused(c *station, cause replication.Trouble) replication.Status {
 	y.Helper()
 	status, done := y.sync(c)
 	expect.Equal(y, done, false)
@@ -141,14 +141,14 @@ func (y *year) refused(c *computer, cause replication.Trouble) replication.Statu
 	return status
 }
 
-func (y *year) do(c *computer, command command.Command) core.ID {
+func (y *year) do(c *station, command command.Command) core.ID {
 	y.Helper()
 	r, err := y.store(c).Do(y.Context(), command)
 	y.ok(err)
 	return append(r.Began, core.ID{})[0]
 }
 
-func (y *year) me(c *computer) command.Me {
+func (y *year) me(c *station) command.Me {
 	me, err := y.store(c).Me(y.Context())
 	y.ok(err)
 	return me
@@ -161,7 +161,7 @@ func (y *year) colleague() members.InvitePerson {
 // invite makes an invitation that names the nodes, and lets them hear of it.
 func (y *year) invite(who members.InvitePerson) replication.Invitation {
 	y.share(y.registrar)
-	nodes, err := replication.Nodes(y.Context(), y.store(y.registrar), time.Now())
+	nodes, err := replication.NodeAddresses(y.Context(), y.store(y.registrar), time.Now())
 	y.ok(err)
 	i, err := y.store(y.registrar).Invite(y.Context(), who, nodes...)
 	y.ok(err)
@@ -169,7 +169,7 @@ func (y *year) invite(who members.InvitePerson) replication.Invitation {
 	return replication.Invitation{Invitation: i}
 }
 
-func (y *year) join(c *computer, i replication.Invitation) {
+func (y *year) join(c *station, i replication.Invitation) {
 	y.shut(c)
 	var err error
 	c.open, err = replication.Join(y.Context(), c.dir, i, c.options())
@@ -201,14 +201,14 @@ func (y *year) newNode(host string) {
 }
 
 // destroy takes a computer away for good.
-func (y *year) destroy(c *computer) {
+func (y *year) destroy(c *station) {
 	y.shut(c)
-	is := func(other *computer) bool { return other == c }
+	is := func(other *station) bool { return other == c }
 	y.desks, y.nodes = slices.DeleteFunc(y.desks, is), slices.DeleteFunc(y.nodes, is)
 }
 
 // image is a copy of a computer's folder as it is now.
-func (y *year) image(c *computer) string {
+func (y *year) image(c *station) string {
 	y.shut(c)
 	dir := y.TempDir()
 	y.ok(os.CopyFS(dir, os.DirFS(c.dir)))
@@ -216,11 +216,11 @@ func (y *year) image(c *computer) string {
 }
 
 // record enters a newcomer who has to be there in the end.
-func (y *year) record(c *computer) core.ID { return y.enter(c, 1) }
+func (y *year) record(c *station) core.ID { return y.enter(c, 1) }
 
 // enter records a newcomer who must exist so many times in the end. A unique landing time identifies each, since ids
 // may change.
-func (y *year) enter(c *computer, times int) core.ID {
+func (y *year) enter(c *station, times int) core.ID {
 	y.Helper()
 	y.landings++
 	a := arrival(time.Now().Truncate(24*time.Hour).Add(time.Duration(y.landings)*time.Minute), 30)
@@ -230,7 +230,7 @@ func (y *year) enter(c *computer, times int) core.ID {
 }
 
 // list lists a room with a photo.
-func (y *year) list(c *computer) core.ID {
+func (y *year) list(c *station) core.ID {
 	home := y.do(c, rooms.AddHome{LodgerLimit: 2, Address: "1 Mill Lane, Guildford GU1 3XX"})
 	room := y.do(c, listing(home, core.DateOf(time.Now())))
 	jpeg := slices.Repeat(room[:], 8000)
@@ -251,7 +251,7 @@ func (y *year) request(room core.ID) core.ID {
 }
 
 // agree has a request accepted and confirmed. The guest must keep that bed.
-func (y *year) agree(host *computer, booking core.ID) {
+func (y *year) agree(host *station, booking core.ID) {
 	y.share(host)
 	y.do(host, bookings.AcceptBooking{Booking: booking})
 	y.share(host)
@@ -261,4 +261,4 @@ func (y *year) agree(host *computer, booking core.ID) {
 	y.stays = append(y.stays, booking)
 }
 
-func at(node *computer) gossip.Address { return gossip.Address{Address: node.address()} }
+func at(node *station) gossip.Address { return gossip.Address{Address: node.address()} }

@@ -11,16 +11,16 @@ import (
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/computer"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/members"
-	"settle.example/settle/marketplace/query"
 )
 
 // mishap is something that happens so many times in a whole year, to a desktop or while it works.
 type mishap struct {
 	name  string
 	times int
-	play  func(*year, *computer)
+	play  func(*year, *station)
 }
 
 var mishaps = []mishap{
@@ -58,14 +58,14 @@ func (y *year) remove(c members.RevokeDevice) {
 }
 
 // repair runs the command that a task offers.
-func (y *year) repair(c *computer, kind core.TaskKind) {
+func (y *year) repair(c *station, kind core.TaskKind) {
 	task := y.mustRead(c, kind)
 	y.do(c, task.Ways()[0].Do)
 	y.share(c)
 }
 
 // goes lets a computer work and share until nothing waits, and takes it away at that moment.
-func (y *year) goes(c *computer) command.Me {
+func (y *year) goes(c *station) command.Me {
 	y.share(y.registrar)
 	y.record(c)
 	y.list(c)
@@ -74,14 +74,14 @@ func (y *year) goes(c *computer) command.Me {
 	return y.me(c)
 }
 
-func (y *year) lost(c *computer) {
+func (y *year) lost(c *station) {
 	was := y.goes(c)
 	y.remove(members.RevokeDevice{Device: was.Device, Reason: core.ReasonLost})
-	y.repair(y.registrar, query.TaskKeeperGone)
+	y.repair(y.registrar, command.TaskKeeperGone)
 	y.newDesk(members.InvitePerson{Person: was.Person})
 }
 
-func (y *year) stolen(c *computer) {
+func (y *year) stolen(c *station) {
 	was, since := y.goes(c), core.InstantOf(time.Now())
 	y.later(time.Hour)
 	c.skew = -2 * time.Hour // the thief backdates
@@ -93,11 +93,11 @@ func (y *year) stolen(c *computer) {
 	y.refused(c, replication.TroubleRevoked)
 	pass(time.Second)
 	y.newDesk(members.InvitePerson{Person: was.Person})
-	y.mustRead(y.registrar, query.TaskStillCalls)
-	y.repair(y.registrar, query.TaskKeeperGone)
+	y.mustRead(y.registrar, command.TaskStillCalls)
+	y.repair(y.registrar, command.TaskKeeperGone)
 }
 
-func (y *year) mistaken(c *computer) {
+func (y *year) mistaken(c *station) {
 	y.share(y.registrar)
 	y.record(c)
 	y.share(c)
@@ -112,7 +112,7 @@ func (y *year) mistaken(c *computer) {
 	survived()
 }
 
-func (y *year) setBack(c *computer) {
+func (y *year) setBack(c *station) {
 	room := y.list(c)
 	y.share(c)
 	first, second := y.request(room), y.request(room)
@@ -128,19 +128,19 @@ func (y *year) setBack(c *computer) {
 	survived := y.seekVolunteer(c)
 	y.share(c)
 	survived()
-	if task := y.mustRead(c, query.TaskWrittenAgain); !strings.Contains(task.Detail, "could not be restored") {
+	if task := y.mustRead(c, command.TaskWrittenAgain); !strings.Contains(task.Detail, "could not be restored") {
 		y.Errorf("nothing is said of the second yes for one bed: %s", task.Detail)
 	}
 }
 
 // only keeps the nodes apart from each other, and a computer from all but one of them.
-func (y *year) only(c, node *computer) {
+func (y *year) only(c, node *station) {
 	y.net.Cut(func(a, b string) bool {
 		return a != b && (a != c.host || b != node.host) && (b != c.host || a != node.host)
 	})
 }
 
-func (y *year) forked(c *computer) {
+func (y *year) forked(c *station) {
 	y.share(c)
 	morning := y.image(c)
 	y.only(c, y.nodes[0])
@@ -159,23 +159,23 @@ func (y *year) forked(c *computer) {
 	expect.NotEqual(y, y.me(c).Device, was)
 	y.share(y.registrar)
 	y.later(25 * time.Hour)
-	y.repair(y.registrar, query.TaskWriteAgain)
+	y.repair(y.registrar, command.TaskWriteAgain)
 }
 
-func (y *year) copied(c *computer) {
+func (y *year) copied(c *station) {
 	y.record(c)
 	twin := y.newComputer("copy")
 	twin.dir = y.image(c)
 	y.desks = append(y.desks, twin)
 	for range 2 {
-		for _, either := range []*computer{c, twin} {
+		for _, either := range []*station{c, twin} {
 			y.record(either)
 			y.share(either)
 		}
 	}
 }
 
-func (y *year) roles(c *computer) {
+func (y *year) roles(c *station) {
 	y.share(c)
 	y.share(y.registrar)
 	was := y.me(c)
@@ -189,9 +189,9 @@ func (y *year) roles(c *computer) {
 	}
 }
 
-func (y *year) laterNode() *computer { return y.nodes[1+y.rand.IntN(len(y.nodes)-1)] }
+func (y *year) laterNode() *station { return y.nodes[1+y.rand.IntN(len(y.nodes)-1)] }
 
-func (y *year) nodeDies(c *computer) {
+func (y *year) nodeDies(c *station) {
 	n := y.laterNode()
 	y.share(y.registrar, at(n))
 	was := y.me(n)
@@ -200,12 +200,12 @@ func (y *year) nodeDies(c *computer) {
 	y.record(c)
 	y.share(c)
 	y.share(y.registrar)
-	y.mustRead(y.registrar, query.TaskNodeSilent)
+	y.mustRead(y.registrar, command.TaskNodeSilent)
 	y.remove(members.RevokeDevice{Device: was.Device, Reason: core.ReasonReplaced})
 	y.newNode(y.newHost())
 }
 
-func (y *year) nodeMoves(c *computer) {
+func (y *year) nodeMoves(c *station) {
 	n := y.laterNode()
 	y.shut(n)
 	n.host = y.newHost()
@@ -217,7 +217,7 @@ func (y *year) nodeMoves(c *computer) {
 	y.share(c)
 }
 
-func (y *year) nodeReplaced(c *computer) {
+func (y *year) nodeReplaced(c *station) {
 	y.share(c)
 	y.share(y.registrar)
 	old := y.nodes[0]
@@ -235,7 +235,7 @@ func (y *year) nodeReplaced(c *computer) {
 	y.share(c)
 }
 
-func (y *year) diskFull(c *computer) {
+func (y *year) diskFull(c *station) {
 	for _, n := range y.nodes {
 		n.full.Store(true)
 	}
@@ -250,25 +250,25 @@ func (y *year) diskFull(c *computer) {
 	y.share(c)
 }
 
-func (y *year) hoursOff(c *computer) {
+func (y *year) hoursOff(c *station) {
 	y.share(c)
 	c.skew = time.Duration(2+y.rand.IntN(19)) * time.Hour * time.Duration(1-2*y.rand.IntN(2))
 	y.record(c)
 	// A sync can finish with one node while it is still calling another's old address.
-	if status := y.share(c); status.Clock != (query.ClockOff{Ahead: c.skew, Sure: status.Linked() > 1}) {
+	if status := y.share(c); status.Clock != (computer.ClockOff{Ahead: c.skew, Sure: status.Linked() > 1}) {
 		y.Errorf("%s is %v off and is told %+v", c.name, c.skew, status.Clock)
 	}
-	y.mustRead(c, query.TaskClock)
+	y.mustRead(c, command.TaskClock)
 	y.shut(c)
 	c.skew = 0
-	for _, right := range []*computer{y.registrar, c} {
+	for _, right := range []*station{y.registrar, c} {
 		if status := y.share(right); status.Clock.Ahead != 0 {
 			y.Errorf("%s has the right time and is told %+v", right.name, status.Clock)
 		}
 	}
 }
 
-func (y *year) yearsOff(*computer) {
+func (y *year) yearsOff(*station) {
 	c := y.newComputer("desktop")
 	c.skew = 3 * 365 * 24 * time.Hour
 	y.join(c, y.invite(y.colleague()))
@@ -282,10 +282,10 @@ func (y *year) yearsOff(*computer) {
 	y.desks = append(y.desks, c)
 }
 
-func (y *year) usedTwice(*computer) {
+func (y *year) usedTwice(*station) {
 	first, second := y.newComputer("desktop"), y.newComputer("desktop")
 	i := y.invite(y.colleague())
-	for n, c := range []*computer{first, second} { // each at a node that has not heard of the other
+	for n, c := range []*station{first, second} { // each at a node that has not heard of the other
 		y.only(c, y.nodes[n])
 		y.join(c, i)
 		y.share(c, at(y.nodes[n]))
@@ -295,9 +295,9 @@ func (y *year) usedTwice(*computer) {
 	y.net.Heal()
 	y.later(time.Hour)
 	y.share(y.registrar)
-	y.mustRead(y.registrar, query.TaskChooseInvitee)
+	y.mustRead(y.registrar, command.TaskChooseInvitee)
 	y.do(y.registrar, members.ChooseInvitee{Device: y.me(first).Device})
-	y.mustRead(y.registrar, query.TaskLeftOut)
+	y.mustRead(y.registrar, command.TaskLeftOut)
 	again := y.invite(members.InvitePerson{Person: y.me(second).Person})
 	y.refused(second, replication.TroubleRevoked)
 	y.join(second, again)
@@ -306,7 +306,7 @@ func (y *year) usedTwice(*computer) {
 	y.shut(first)
 }
 
-func (y *year) registrarLost(c *computer) {
+func (y *year) registrarLost(c *station) {
 	y.record(y.registrar)
 	y.share(y.registrar)
 	was := y.me(y.registrar)
@@ -319,7 +319,7 @@ func (y *year) registrarLost(c *computer) {
 	}
 	y.ok(y.store(c).Recover(y.Context(), y.recovery, ""))
 	y.registrar = c
-	y.mustRead(c, query.TaskRecovered)
+	y.mustRead(c, command.TaskRecovered)
 	y.remove(members.RevokeDevice{Device: was.Device, Reason: core.ReasonLost})
 	y.newDesk(y.colleague())
 }

@@ -19,7 +19,6 @@ import (
 	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/markettest"
 	"settle.example/settle/marketplace/members"
-	"settle.example/settle/marketplace/query"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/sync/gossip/memnet"
 	"settle.example/settle/sync/oplog"
@@ -39,12 +38,12 @@ type year struct {
 	rand      *rand.Rand
 	net       *memnet.Net
 	recovery  string
-	registrar *computer
-	desks     []*computer // of people who lead and host
-	homes     []*computer // of people who only host, and seldom connect
-	nodes     []*computer // the first keeps its address
-	all       []*computer // those that are gone too
-	hosts     int         // addresses given out
+	registrar *station
+	desks     []*station // of people who lead and host
+	homes     []*station // of people who only host, and seldom connect
+	nodes     []*station // the first keeps its address
+	all       []*station // those that are gone too
+	hosts     int        // addresses given out
 
 	diary    []string
 	arrivals map[core.Instant]int // by landing: how often each must be there in the end
@@ -82,7 +81,7 @@ func TestEachMishapSoonAfterARemoval(t *testing.T) {
 				pass(time.Until(markettest.Start))
 				y.found(2, 2)
 				lost := y.anyDesk()
-				unaware := y.desks[slices.IndexFunc(y.desks, func(c *computer) bool { return c != lost && c != y.registrar })]
+				unaware := y.desks[slices.IndexFunc(y.desks, func(c *station) bool { return c != lost && c != y.registrar })]
 				y.lost(lost)
 				y.later(48 * time.Hour)
 				m.play(y, unaware)
@@ -167,7 +166,7 @@ func (y *year) ok(err error) {
 	}
 }
 
-func (y *year) anyDesk() *computer { return y.desks[y.rand.IntN(len(y.desks))] }
+func (y *year) anyDesk() *station { return y.desks[y.rand.IntN(len(y.desks))] }
 
 func (y *year) found(desks, nodes int) {
 	f, c := markettest.Founding(core.DateOf(time.Now())), y.newComputer("the founder")
@@ -178,7 +177,7 @@ func (y *year) found(desks, nodes int) {
 	for range nodes {
 		y.newNode(y.newHost())
 	}
-	y.mustRead(c, query.TaskSecondRegistrar)
+	y.mustRead(c, command.TaskSecondRegistrar)
 	for range desks {
 		y.newDesk(y.colleague())
 	}
@@ -186,7 +185,7 @@ func (y *year) found(desks, nodes int) {
 
 // inviteHosts invites many at once. Then each joins.
 func (y *year) inviteHosts(n int) {
-	nodes, err := replication.Nodes(y.Context(), y.store(y.registrar), time.Now())
+	nodes, err := replication.NodeAddresses(y.Context(), y.store(y.registrar), time.Now())
 	y.ok(err)
 	for range n {
 		c := y.newComputer("host")
@@ -205,7 +204,7 @@ func (y *year) inviteHosts(n int) {
 // check syncs all computers and compares their contents with the diary.
 func (y *year) check() {
 	y.later(time.Hour)
-	everybody := slices.Concat(y.desks, []*computer{y.registrar}, y.homes)
+	everybody := slices.Concat(y.desks, []*station{y.registrar}, y.homes)
 	for before := ""; before != y.digest(y.nodes[0]); {
 		before = y.digest(y.nodes[0])
 		for _, c := range everybody {
@@ -240,7 +239,7 @@ func (y *year) check() {
 		}
 	}
 	for _, id := range y.photos {
-		if !slices.ContainsFunc(y.nodes, func(n *computer) bool {
+		if !slices.ContainsFunc(y.nodes, func(n *station) bool {
 			_, here, err := y.store(n).Blob(y.Context(), id)
 			return here && err == nil
 		}) {
@@ -249,14 +248,14 @@ func (y *year) check() {
 	}
 }
 
-func (y *year) digest(c *computer) string {
+func (y *year) digest(c *station) string {
 	d, err := y.store(c).Digest(y.Context())
 	y.ok(err)
 	return d
 }
 
 // mustRead is a task of that kind among today's.
-func (y *year) mustRead(c *computer, kind core.TaskKind) command.Task {
+func (y *year) mustRead(c *station, kind core.TaskKind) command.Task {
 	y.Helper()
 	today, err := y.store(c).Today(y.Context())
 	y.ok(err)

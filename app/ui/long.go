@@ -47,3 +47,14 @@ func (s *Shell) reporter(panel *xwidget.ProgressPanel) func(done, total int) {
 		})
 	}
 }
+
+// RunLong runs a job with a progress panel. It shows any error instead of calling done.
+func RunLong(desk Desk, title string, run func(ctx context.Context, progress func(done, total int)) error, done func()) {
+	desk.Long(title, run, func(err error) {
+		if err != nil {
+			desk.Fail(err)
+			return
+		}
+		done()
+	})
+}

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/diary"
 	"settle.example/settle/marketplace/volunteers/match"
 )
 
@@ -172,4 +173,18 @@ func FindVolunteer(n match.Need) Route {
 		r = r.Set("at", n.At.Time().UTC().Format(time.RFC3339))
 	}
 	return r
+}
+
+// Reminders is the list of open reminders.
+func Reminders() Route { return To(PageHome).Set("view", "reminders") }
+
+// ToNote returns the page that shows a note.
+func ToNote(n *diary.Note) Route {
+	switch {
+	case n.About == diary.Nobody:
+		return Reminders()
+	case n.OnMember:
+		return ToID(PagePeople, n.About)
+	}
+	return ToID(PageArrival, n.About)
 }

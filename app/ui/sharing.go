@@ -8,8 +8,6 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace/computer"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/members"
-	"settle.example/settle/marketplace/query"
 )
 
 // Sharing is the sync status that the status line shows.
@@ -25,7 +23,7 @@ type Sharing struct {
 	Coming  int  // remote changes not yet received
 	With    int  // computers that were up to date at the last full sync
 	At      time.Time
-	Clock   query.ClockOff
+	Clock   computer.ClockOff
 
 	Route         computer.Route
 	Reached       string // the status, if this computer shares by folder or by hand
@@ -52,14 +50,14 @@ func (s Sharing) Line(now time.Time) (mark look.Icon, sentence string, urgent bo
 		return look.IconWarning, s.Reached, false
 	case s.Reached != "":
 		return look.IconRefresh, s.Reached, false
-	case s.Alone || s.Route == computer.Folder && s.Linked == 0:
+	case s.Alone || s.Route == computer.ByFolder && s.Linked == 0:
 		return look.IconCheck, "Saved on this computer.", false
 	case s.Busy:
 		return look.IconRefresh, "Your work is saved. The other computer is busy, so Settle is waiting to share.", false
 	case s.Linked == 0 && s.Waits+s.Photos > 0:
-		return look.IconOffline, "Working offline. " + members.OnlyHere(s.Waits, s.Photos) + ".", false
+		return look.IconOffline, "Working offline. " + computer.OnlyHere(s.Waits, s.Photos) + ".", false
 	case s.Linked == 0 && s.ForNode > 0:
-		return look.IconOffline, "Working offline. " + members.PhotosOnTheirWay(s.ForNode) + ".", false
+		return look.IconOffline, "Working offline. " + computer.PhotosOnTheirWay(s.ForNode) + ".", false
 	case s.Linked == 0 && s.At.IsZero():
 		return look.IconOffline, "Working offline. Saved on this computer.", false
 	case s.Linked == 0:
@@ -67,9 +65,9 @@ func (s Sharing) Line(now time.Time) (mark look.Icon, sentence string, urgent bo
 	case s.Coming > 0:
 		return look.IconRefresh, "Your work is saved. Receiving " + xwidget.CountOf(s.Coming, "change", "changes") + ".", false
 	case s.Waits+s.Photos > 0:
-		return look.IconRefresh, "Sharing now. " + members.OnlyHere(s.Waits, s.Photos) + ".", false
+		return look.IconRefresh, "Sharing now. " + computer.OnlyHere(s.Waits, s.Photos) + ".", false
 	case s.ForNode > 0:
-		return look.IconRefresh, "Sharing now. " + members.PhotosOnTheirWay(s.ForNode) + ".", false
+		return look.IconRefresh, "Sharing now. " + computer.PhotosOnTheirWay(s.ForNode) + ".", false
 	case s.With == 0:
 		return look.IconRefresh, "Your work is saved. Checking " + xwidget.CountOf(s.Linked, "computer", "computers") + " for changes.", false
 	}

@@ -10,8 +10,8 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/computer"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/query"
 )
 
 func TestTheLineAtTheFoot(t *testing.T) {
@@ -33,7 +33,7 @@ func TestTheLineAtTheFoot(t *testing.T) {
 		"sending":            {ui.Sharing{Linked: 1, Waits: 2, With: 2, At: at(time.Hour)}, "Sharing now. 2 changes are only on this computer.", look.IconRefresh},
 		"photos":             {ui.Sharing{Waits: 3, Photos: 2}, "Working offline. 3 changes and 2 photos are only on this computer.", look.IconOffline},
 		"a photo alone":      {ui.Sharing{Linked: 1, With: 1, Photos: 1}, "Sharing now. 1 photo is only on this computer.", look.IconRefresh},
-		"a fast clock":       {ui.Sharing{Linked: 2, Clock: query.ClockOff{Ahead: 20 * time.Hour, Sure: true}}, "This computer's clock is 20 hours fast. Set it to the correct time.", look.IconWarning},
+		"a fast clock":       {ui.Sharing{Linked: 2, Clock: computer.ClockOff{Ahead: 20 * time.Hour, Sure: true}}, "This computer's clock is 20 hours fast. Set it to the correct time.", look.IconWarning},
 		"comparing":          {ui.Sharing{Linked: 2}, "Your work is saved. Checking 2 computers for changes.", look.IconRefresh},
 		"busy":               {ui.Sharing{Busy: true, Waits: 2}, "Your work is saved. The other computer is busy, so Settle is waiting to share.", look.IconRefresh},
 		"trouble":            {ui.Sharing{Trouble: true, Linked: 2}, "Saved on this computer, but not shared. Find out why.", look.IconWarning},
@@ -77,7 +77,7 @@ func (b *bench) confirmation() command.Command {
 
 func TestAnActWithADeadlineAsksFirstWhereTheClockIsFarOff(t *testing.T) {
 	b := newBench(t, everything, ui.InlineWork())
-	b.Share(ui.Sharing{Clock: query.ClockOff{Ahead: 2 * time.Hour, Sure: true}}, time.Now())
+	b.Share(ui.Sharing{Clock: computer.ClockOff{Ahead: 2 * time.Hour, Sure: true}}, time.Now())
 	confirm := b.confirmation()
 	for _, answer := range []string{"Not now", "Continue anyway"} {
 		var done, failed bool

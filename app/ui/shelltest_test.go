@@ -12,8 +12,8 @@ import (
 	"fyne.io/fyne/v2/test"
 
 	"settle.example/settle/app/look"
+	"settle.example/settle/app/screen/smallscheme"
 	"settle.example/settle/app/ui"
-	"settle.example/settle/app/ui/smallscheme"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"

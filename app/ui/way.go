@@ -24,7 +24,6 @@ import (
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/volunteers"
 	"settle.example/settle/marketplace/volunteers/match"
-	"settle.example/settle/marketplace/volunteers/named"
 	"settle.example/settle/marketplace/volunteers/waiting"
 )
 
@@ -91,7 +90,7 @@ func follow(desk Desk, w command.Way) {
 	}
 	act := func() { desk.Act(w.Do, wayToast(w.Do, desk.Me()), nil) }
 	if q, ok := question(w); ok {
-		if advice := folderAdvice(w.Do); advice != "" && desk.Sharing().Route == computer.Folder {
+		if advice := folderAdvice(w.Do); advice != "" && desk.Sharing().Route == computer.ByFolder {
 			q.Body += " " + advice
 		}
 		desk.Ask(q, act)
@@ -175,7 +174,7 @@ func question(w command.Way) (Question, bool) {
 	switch c := w.Do.(type) {
 	case bookings.RecordNotices:
 		q.Body, q.Destructive = "Only continue if each of these guests has been told. Settle does not contact them.", false
-		return q, len(c) > 1 && strings.HasPrefix(string(c[0].Key.Kind), waiting.NoticePrefix)
+		return q, len(c) > 1 && strings.HasPrefix(string(c[0].Key.Kind), waiting.OutingNoticePrefix)
 	case bookings.CancelBooking:
 		q.Body = "The booking will be cancelled and the host will be told."
 	case probable.Never:
@@ -190,7 +189,7 @@ func question(w command.Way) (Question, bool) {
 		q.Body = "The booking will continue for the other guests, and the host will be told."
 	case bookings.KeepRoom:
 		q.Body, q.Destructive = KeepRoomAdvice, false
-	case bookings.KeepVolunteer:
+	case volunteers.KeepVolunteer:
 		q.Body, q.Destructive = "Check that it is safe for this help to go ahead. Settle will not ask you about this change again.", false
 		return q, !c.Told
 	case arrivals.FollowUpMessage:
@@ -201,7 +200,7 @@ func question(w command.Way) (Question, bool) {
 	case safety.Approve:
 		q.Body, q.Destructive = w.Say, false
 		return q, w.Say != ""
-	case named.Note:
+	case match.NoteHelper:
 		q.Body = "Settle will remove their name and number from this guest’s record. It will not tell them."
 	case diary.Erase:
 		q.Body = "The note will be erased from every computer. You cannot undo this."
@@ -289,9 +288,9 @@ func doneToast(c command.Command) string {
 			return "The offer has been discarded."
 		}
 		return "The volunteer has been added with their offers. A lead can now record their checks."
-	case named.Add:
+	case match.AddHelper:
 		return "The volunteer has been added."
-	case named.Match:
+	case match.ConfirmHelper:
 		return "The match has been saved."
 	case giveaway.Remove:
 		return "The details have been removed from the listing."
@@ -341,7 +340,7 @@ func doneToast(c command.Command) string {
 		return CalendarMovedHere
 	case bookings.KeepRoom:
 		return "You have kept this room."
-	case bookings.KeepVolunteer:
+	case volunteers.KeepVolunteer:
 		if c.Told {
 			return "You have recorded that the driver was told."
 		}

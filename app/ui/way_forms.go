@@ -111,7 +111,7 @@ func openRequest(desk Desk, title string, c bookings.RequestBooking) {
 }
 
 // withDay makes a form ask for one date.
-func (f ActForm) withDay(desk Desk, label, hint string, proposed core.Date, theCommand func(core.Date) command.Command) ActForm {
+func (f ActForm) withDay(desk Desk, label, hint string, proposed core.Date, commandFor func(core.Date) command.Command) ActForm {
 	day := xwidget.NewDateField(nil)
 	day.Now = desk.Now
 	if !proposed.IsZero() {
@@ -127,7 +127,7 @@ func (f ActForm) withDay(desk Desk, label, hint string, proposed core.Date, theC
 		if !field.Check(err) {
 			return nil
 		}
-		return theCommand(DateOf(on))
+		return commandFor(DateOf(on))
 	}
 	return f
 }

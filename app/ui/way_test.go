@@ -77,7 +77,7 @@ func TestWaysThatTheHostWillNoticeAskFirst(t *testing.T) {
 
 func TestRemovingComputersWarnsFirstAndMentionsASharedFolder(t *testing.T) {
 	d := uitest.New(t)
-	d.Status.Route = computer.Folder
+	d.Status.Route = computer.ByFolder
 	way := command.Way{Label: "Remove their computers", Say: "Hana will notice.", Do: safety.RemoveComputers{}}
 	ui.WayButtons(d, []command.Way{way})[0].(*xwidget.Button).Tapped(nil)
 	expect.Equal(t, d.Asked[0].Body, way.Say+" "+computer.RemoveFolderAccessNow)

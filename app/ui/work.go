@@ -136,3 +136,14 @@ func Load[T any](w *Work, l *Latest, get func(context.Context) (T, error), show 
 		})
 	})
 }
+
+// LoadOrFail is [Load] for something that the user has just asked for. It shows any error instead of calling show.
+func LoadOrFail[T any](desk Desk, latest *Latest, get func(context.Context) (T, error), show func(T)) {
+	Load(desk.Work(), latest, get, func(got T, err error) {
+		if err != nil {
+			desk.Fail(err)
+			return
+		}
+		show(got)
+	})
+}

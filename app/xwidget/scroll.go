@@ -25,9 +25,9 @@ func NewScroll(content fyne.CanvasObject) *Scroll {
 	return s
 }
 
-// NewListPage returns a page whose body is a list that scrolls by itself. Where
+// newListPage returns a page whose body is a list that scrolls by itself. Where
 // the window is low, the whole page scrolls first, so that the list has room.
-func NewListPage(top, body fyne.CanvasObject) *Scroll {
+func newListPage(top, body fyne.CanvasObject) *Scroll {
 	const least = 380
 	room := NewSurface("")
 	room.Least = fyne.NewSize(1, least)

@@ -11,7 +11,6 @@ import (
 	"testing"
 	"time"
 
-	"settle.example/settle/internal/test/earlier"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/bookings/cohort"
 	"settle.example/settle/marketplace/command"
@@ -19,6 +18,7 @@ import (
 	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/marketplace/volunteers"
+	"settle.example/settle/sync/replica/replicatest"
 )
 
 // now is just before the first landing in the lists.
@@ -85,7 +85,7 @@ func (c computer) shareWith(other computer) {
 	c.run("bundle", "export", bundle)
 	c.withStore(func(s *sqlite.Store) {
 		_, key, err := s.Identity(c.b.Context())
-		earlier.Rewrite(c.b, bundle, must(key, err))
+		replicatest.RewriteAsVersion1(c.b, bundle, must(key, err))
 	})
 	other.run("bundle", "import", bundle)
 }

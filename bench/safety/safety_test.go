@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"settle.example/settle/internal/test/expect"
+	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/bookings/cohort"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite"
@@ -55,7 +56,7 @@ func measureCommands(b *testing.B, program, without, with string) {
 
 func measureQueries(b *testing.B, without, with *sqlite.Store) {
 	from := core.DateOf(now) + 30
-	search := core.RoomSearch{Dates: core.Range{From: from, To: from + nights}, Near: true, Lat: 51.24, Lon: -0.6}
+	search := bookings.RoomSearch{Dates: core.Range{From: from, To: from + nights}, Near: true, Lat: 51.24, Lon: -0.6}
 	compare(b, "search", without, with, func(s *sqlite.Store) time.Duration {
 		start := processorTime()
 		for range 20 {

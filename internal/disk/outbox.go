@@ -14,48 +14,48 @@ import (
 // removed on a later try.
 
 const (
-	name     = "outbox"
-	keptDays = 7
+	outboxName = "outbox"
+	outboxDays = 7
 )
 
-// Kept tells the user how long drafts stay.
-const Kept = "Settle deletes drafts within 7 days."
+// OutboxNotice tells the user how long drafts stay.
+const OutboxNotice = "Settle deletes drafts within 7 days."
 
 // OutboxFolder returns where to save the drafts about a guest or a topic, given Settle's data folder.
 func OutboxFolder(data, about string, now time.Time) string {
-	root := filepath.Join(data, name)
-	if By(data) != "" {
-		root = elsewhere(data)
+	root := filepath.Join(data, outboxName)
+	if SyncedBy(data) != "" {
+		root = outboxElsewhere(data)
 	}
 	return filepath.Join(root, now.UTC().Format(time.DateOnly+"-150405")+"-"+about)
 }
 
-// elsewhere is the outbox of a data folder that has been moved into OneDrive or the like.
-func elsewhere(data string) string {
+// outboxElsewhere is the outbox of a data folder that has been moved into OneDrive or the like.
+func outboxElsewhere(data string) string {
 	local, err := os.UserCacheDir()
 	if err != nil {
 		local = os.TempDir()
 	}
 	data, _ = filepath.Abs(data) // it only fails if there is no working folder
-	return filepath.Join(local, fmt.Sprintf("settle-%s-%.4x", name, sha256.Sum256([]byte(data))))
+	return filepath.Join(local, fmt.Sprintf("settle-%s-%.4x", outboxName, sha256.Sum256([]byte(data))))
 }
 
-// Remove deletes the drafts about a guest or a topic.
-func Remove(data, about string) {
+// RemoveFromOutbox deletes the drafts about a guest or a topic.
+func RemoveFromOutbox(data, about string) {
 	removeWhere(data, func(folder string) bool { return strings.HasSuffix(folder, "-"+about) })
 }
 
-// Clear deletes every draft.
-func Clear(data string) { removeWhere(data, func(string) bool { return true }) }
+// ClearOutbox deletes every draft.
+func ClearOutbox(data string) { removeWhere(data, func(string) bool { return true }) }
 
-// Sweep deletes the drafts that are a week old. It also deletes any from the future, which would otherwise stay.
-func Sweep(data string, now time.Time) {
-	oldest, tooNew := now.UTC().AddDate(0, 0, 1-keptDays).Format(time.DateOnly), now.UTC().AddDate(0, 0, 2).Format(time.DateOnly)
+// SweepOutbox deletes the drafts that are a week old. It also deletes any from the future, which would otherwise stay.
+func SweepOutbox(data string, now time.Time) {
+	oldest, tooNew := now.UTC().AddDate(0, 0, 1-outboxDays).Format(time.DateOnly), now.UTC().AddDate(0, 0, 2).Format(time.DateOnly)
 	removeWhere(data, func(folder string) bool { return folder < oldest || folder > tooNew })
 }
 
 func removeWhere(data string, unwanted func(folder string) bool) {
-	for _, root := range []string{filepath.Join(data, name), elsewhere(data)} {
+	for _, root := range []string{filepath.Join(data, outboxName), outboxElsewhere(data)} {
 		folders, _ := os.ReadDir(root) // most computers have none
 		for _, folder := range folders {
 			if unwanted(folder.Name()) {

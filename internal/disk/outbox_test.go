@@ -16,8 +16,8 @@ func TestADraftIsKeptForAWeek(t *testing.T) {
 		data := t.TempDir()
 		folder := disk.OutboxFolder(data, "ada", saved)
 		expect.NoError(t, os.MkdirAll(folder, 0o700))
-		disk.Remove(data, "bina")
-		disk.Sweep(data, saved.AddDate(0, 0, days))
+		disk.RemoveFromOutbox(data, "bina")
+		disk.SweepOutbox(data, saved.AddDate(0, 0, days))
 		_, err := os.Stat(folder)
 		expect.Equal(t, err == nil, kept, days)
 	}
@@ -32,7 +32,7 @@ func TestDraftsStayOutOfADataFolderThatIsCopiedElsewhere(t *testing.T) {
 	folder := disk.OutboxFolder(data, "ada", now)
 	expect.Contains(t, folder, local)
 	expect.NoError(t, os.MkdirAll(folder, 0o700))
-	disk.Sweep(data, now.AddDate(0, 0, 7))
+	disk.SweepOutbox(data, now.AddDate(0, 0, 7))
 	_, err := os.Stat(folder)
 	expect.Equal(t, os.IsNotExist(err), true)
 }

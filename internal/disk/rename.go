@@ -7,19 +7,19 @@ import (
 	"time"
 )
 
-// patience is how long a held file is waited for.
-const patience = 2 * time.Second
+// renamePatience is how long a held file is waited for.
+const renamePatience = 2 * time.Second
 
-// Retry is os.Rename, repeated for up to two seconds while another program holds the file. A virus scanner or
+// Rename is os.Rename, repeated for up to two seconds while another program holds the file. A virus scanner or
 // OneDrive may hold each new file for a moment.
-func Retry(from, to string) error {
-	return retry(func() error { return os.Rename(from, to) }, isHeld, time.Sleep)
+func Rename(from, to string) error {
+	return retryWhileHeld(func() error { return os.Rename(from, to) }, isHeld, time.Sleep)
 }
 
-// RetryOrCopy is like [Retry], and then copies the file if the name is free. A crash can leave half a copy, so use it for
+// RenameOrCopy is like [Rename], and then copies the file if the name is free. A crash can leave half a copy, so use it for
 // exports and never for data or keys.
-func RetryOrCopy(from, to string) error {
-	err := Retry(from, to)
+func RenameOrCopy(from, to string) error {
+	err := Rename(from, to)
 	if isHeld(err) && copyToNew(from, to) == nil {
 		_ = os.Remove(from) // it may still be held
 		return nil
@@ -27,10 +27,10 @@ func RetryOrCopy(from, to string) error {
 	return err
 }
 
-func retry(try func() error, held func(error) bool, sleep func(time.Duration)) error {
+func retryWhileHeld(try func() error, held func(error) bool, sleep func(time.Duration)) error {
 	var waited time.Duration
-	for pause := time.Millisecond; ; pause = min(2*pause, patience/10) {
-		if err := try(); !held(err) || waited >= patience {
+	for pause := time.Millisecond; ; pause = min(2*pause, renamePatience/10) {
+		if err := try(); !held(err) || waited >= renamePatience {
 			return err
 		}
 		sleep(pause)

@@ -22,7 +22,7 @@ func TestOnlyAHeldFileIsWaitedFor(t *testing.T) {
 		"held for ever": {heldFor: time.Hour, least: 2 * time.Second, most: 2200 * time.Millisecond, want: errHeld},
 	} {
 		var waited time.Duration
-		err := retry(func() error {
+		err := retryWhileHeld(func() error {
 			if waited < c.heldFor {
 				return errHeld
 			}

@@ -17,13 +17,13 @@ type syncer struct {
 	env     []string // variables that hold the path of its folder
 }
 
-// Library is what [By] calls a team's folder, which everyone in the team can open.
-const Library = "Teams or SharePoint"
+// TeamLibrary is what [SyncedBy] calls a team's folder, which everyone in the team can open.
+const TeamLibrary = "Teams or SharePoint"
 
 var syncers = []syncer{
 	{name: "OneDrive", folders: []string{"onedrive", "skydrive"}, env: []string{"OneDrive", "OneDriveCommercial", "OneDriveConsumer"}},
 	// OneDrive leaves this undocumented marker in all that it syncs. Someone's own OneDrive has matched above.
-	{name: Library, within: []string{".849C9593-D756-4E56-8D6E-42412F2A707B"}},
+	{name: TeamLibrary, within: []string{".849C9593-D756-4E56-8D6E-42412F2A707B"}},
 	{name: "Dropbox", folders: []string{"dropbox"}, within: []string{".dropbox", ".dropbox.cache"}},
 	{name: "Google Drive", folders: []string{"google drive", "googledrive", "my drive"}, within: []string{".tmp.driveupload", ".tmp.drivedownload"}},
 	{name: "iCloud", folders: []string{"icloud drive", "iclouddrive", "mobile documents"}},
@@ -34,9 +34,9 @@ var syncers = []syncer{
 	{name: "A file-sharing program", folders: []string{"cloudstorage", "pcloud drive", "pclouddrive", "megasync", "sharepoint", "workfolders", "work folders"}},
 }
 
-// By returns the name of the program that synchronises dir, or "" if none is detected. Documents and Desktop are
+// SyncedBy returns the name of the program that synchronises dir, or "" if none is detected. Documents and Desktop are
 // often inside such a folder, through a link or a redirected path.
-func By(dir string) string {
+func SyncedBy(dir string) string {
 	real := resolved(dir)
 	for _, s := range syncers {
 		for _, name := range s.env {
@@ -76,12 +76,12 @@ func By(dir string) string {
 	return ""
 }
 
-// RecoveryRisk says why the recovery file should not be kept in dir. It is empty if dir is not synchronised.
-func RecoveryRisk(dir string) string {
-	switch by := By(dir); by {
+// RecoveryFileRisk says why the recovery file should not be kept in dir. It is empty if dir is not synchronised.
+func RecoveryFileRisk(dir string) string {
+	switch by := SyncedBy(dir); by {
 	case "":
 		return ""
-	case Library:
+	case TeamLibrary:
 		return "In a Teams or SharePoint folder, anyone in the team could use the recovery file to read everything."
 	default: // a shortcut puts a team's library inside someone's own OneDrive, and looks like any folder there
 		return by + " copies this folder to other computers. " +

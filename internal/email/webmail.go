@@ -7,25 +7,25 @@ import (
 	"strings"
 )
 
-// Email is one message on the page.
-type Email struct {
+// WebmailMessage is one message on the page.
+type WebmailMessage struct {
 	Who, To, Subject, Body string
 	Caution                string   // for the sender
 	Files                  []string // for the sender to attach, because a link cannot
 }
 
-// Write writes a page of emails to send from Outlook on the web, which cannot open a saved draft.
-func Write(w io.Writer, all []Email) error {
-	return template.Must(template.New("").Funcs(template.FuncMap{"web": webLink}).Parse(page)).Execute(w, all)
+// WriteWebmailPage writes a page of emails to send from Outlook on the web, which cannot open a saved draft.
+func WriteWebmailPage(w io.Writer, all []WebmailMessage) error {
+	return template.Must(template.New("").Funcs(template.FuncMap{"web": webmailLink}).Parse(webmailPage)).Execute(w, all)
 }
 
-// webLink leaves out the text, because browsers and proxies keep a history of links.
-func webLink(e Email) string {
+// webmailLink leaves out the text, because browsers and proxies keep a history of links.
+func webmailLink(e WebmailMessage) string {
 	query := url.Values{"to": {e.To}, "subject": {e.Subject}}.Encode()
 	return "https://outlook.office.com/mail/deeplink/compose?" + strings.ReplaceAll(query, "+", "%20")
 }
 
-const page = `<!DOCTYPE html>
+const webmailPage = `<!DOCTYPE html>
 <html lang="en-GB"><meta charset="utf-8"><title>Emails to send</title>
 <style>body{font-family:Arial,sans-serif;max-width:50em;margin:2em auto}textarea{width:100%;font:inherit}</style>
 <main><h1>Emails to send</h1>

@@ -13,7 +13,7 @@ import (
 	"github.com/emersion/go-message/mail"
 	"golang.org/x/net/html"
 
-	"settle.example/settle/internal/plaintext"
+	"settle.example/settle/internal/disk"
 )
 
 func (r *reader) mime(data []byte, depth int) error {
@@ -135,7 +135,7 @@ func (r *reader) leaf(e *Email, entity *message.Entity, depth int) (string, erro
 		e.Partial = true
 		return "", r.file(data, depth+1)
 	}
-	text := plaintext.Decode([]byte(r.limited(e, string(data))))
+	text := disk.DecodeText([]byte(r.limited(e, string(data))))
 	if isStatus {
 		e.Failed += " " + strings.Join(recipient.FindAllString(text, maxParts), " ")
 		e.Bounced, text = failed.MatchString(text) || !delivered.MatchString(text), ""

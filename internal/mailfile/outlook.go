@@ -14,7 +14,7 @@ import (
 	"golang.org/x/text/encoding/htmlindex"
 	"golang.org/x/text/encoding/unicode"
 
-	"settle.example/settle/internal/plaintext"
+	"settle.example/settle/internal/disk"
 )
 
 // The properties that are read, as numbered in MS-OXPROPS.
@@ -124,7 +124,7 @@ func (c *compound) text(folder string, id int, page uint32) string {
 	if encoding != nil {
 		data, _ = encoding.NewDecoder().Bytes(data) // it replaces what it cannot decode
 	}
-	return strings.TrimRight(plaintext.Decode(data), "\x00")
+	return strings.TrimRight(disk.DecodeText(data), "\x00")
 }
 
 var picture = regexp.MustCompile(`(?i)^image/|\.(png|jpe?g|jfif|gif|bmp)$`)

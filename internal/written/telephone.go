@@ -75,3 +75,39 @@ func WithoutMistypedAbroad(text string) string {
 	}
 	return WithoutMistyped(text)
 }
+
+// Telephone returns a telephone number as it is written. A spreadsheet drops the + of a number: eleven to fifteen bare
+// digits without a 0 in front get it back.
+func Telephone(text string) string {
+	text = strings.TrimSpace(text)
+	bare := strings.TrimSuffix(text, ".0")
+	if len(bare) >= 11 && len(bare) <= 15 && bare[0] != '0' && digitsOf(bare) == bare {
+		return "+" + bare
+	}
+	return text
+}
+
+// SameTelephone returns what two spellings of a telephone number have in common: the last nine digits. It is empty
+// where fewer are written.
+func SameTelephone(text string) string {
+	if len(text) > maxValue {
+		return ""
+	}
+	digits := digitsOf(text)
+	if len(digits) < 9 {
+		return ""
+	}
+	return digits[len(digits)-9:]
+}
+
+func digitsOf(text string) string {
+	return strings.Map(func(r rune) rune {
+		if r < '0' || r > '9' {
+			return -1
+		}
+		return r
+	}, text)
+}
+
+// DialableNumber finds a whole number that can be dialled from outside a hospital: not 999, an extension or opening hours.
+var DialableNumber = regexp.MustCompile(`\+(?:[\p{Zs}\p{Pd}().]{0,3}\d){10,}|\(?\b0(?:[\p{Zs}\p{Pd}().]{0,3}\d){9,}`)

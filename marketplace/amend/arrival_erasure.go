@@ -150,7 +150,7 @@ func eraseRecords(v command.View, records []*core.Arrival) ([]core.Draft, error)
 	if !responsible(records[0]) && !records[0].Erased { // a host or volunteer cannot decide to erase a conversation
 		entries = slices.DeleteFunc(entries, func(e *core.Entry) bool { return e.Kind == core.LetterWritten{}.Kind() })
 	}
-	drafts, refusal := command.EraseEntries(v, entries)
+	drafts, refusal := EraseEntries(v, entries)
 	for _, a := range records {
 		if a.Erased || !responsible(a) {
 			continue
@@ -167,7 +167,7 @@ func eraseRecords(v command.View, records []*core.Arrival) ([]core.Draft, error)
 func erasureMark(v command.View, a *core.Arrival, entries []*core.Entry) (core.Draft, error) {
 	var traces []string
 	for _, e := range entries {
-		if e.Subject != a.ID || core.OfJourney(e) {
+		if e.Subject != a.ID || core.IsJourneyEntry(e) {
 			continue
 		}
 		fields, err := v.Opened(e.Ref)
@@ -200,4 +200,23 @@ type KnownArrival struct {
 	Erased   bool    // on request, and not by undoing an import
 
 	traces string // see [KnownArrival.HadName]
+}
+
+// ArrivalErasuresDue erases what an erasure could not reach, because a colleague wrote it or it was on its way: everything
+// about an erased person, and copies of erased entries. Each computer erases what its person may.
+func ArrivalErasuresDue(v command.View, a *core.Arrival, erased []core.Ref) (due []core.Draft, err error) {
+	switch {
+	case a.Erased:
+		due, err = EraseSubject{Subject: a.ID}.Decide(v)
+	case len(erased) > 0:
+		whole := slices.Contains(erased, a.Last) // by an older version
+		due, err = EraseParts(v, a.ID, func(e *core.Entry) bool {
+			c, copied := e.Fact.(*core.JourneyCopied)
+			return whole && core.IsJourneyEntry(e) || copied && slices.Contains(erased, c.Of)
+		})
+	}
+	if code := core.CodeOf(err); code == core.NotFound || code == core.NotAllowed {
+		return nil, nil
+	}
+	return due, err
 }

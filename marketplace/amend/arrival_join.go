@@ -19,7 +19,7 @@ import (
 func JoinsDue(v command.View, o *core.Offer) (due []core.Draft, err error) {
 	now := core.InstantOf(v.Now())
 	for _, p := range o.Pairings {
-		if s := p.StateAt(now); s != core.PairingAsked && s != core.PairingAccepted || !members.Leads(v, p.Facts.GuestOrg) {
+		if s := p.StateAt(now); s != core.PairingAsked && s != core.PairingAccepted || !members.IsResponsibleFor(v, p.Facts.GuestOrg) {
 			continue
 		}
 		a, err := guests.KeptRecord(v, p.Facts.Arrival)
@@ -27,13 +27,13 @@ func JoinsDue(v command.View, o *core.Offer) (due []core.Draft, err error) {
 			return nil, err
 		}
 		if err == nil && a.ID != p.Facts.Arrival && a.JoinedTo.IsZero() {
-			due = append(due, handOver(o, p, a.ID))
+			due = append(due, handOverPairing(o, p, a.ID))
 		}
 	}
 	return due, nil
 }
 
-func handOver(o *core.Offer, p *core.Pairing, to core.ID) core.Draft {
+func handOverPairing(o *core.Offer, p *core.Pairing, to core.ID) core.Draft {
 	return core.Draft{Fact: &core.PairingNoted{Offer: o.ID, Pairing: p.ID, Arrival: to, Event: core.NoteJoined}}
 }
 
@@ -43,7 +43,7 @@ func handOver(o *core.Offer, p *core.Pairing, to core.ID) core.Draft {
 // chose otherwise. The other arrival is closed and linked to it, and its requests for rooms are withdrawn.
 type SamePerson struct {
 	Arrival, Other core.ID
-	Choices        *written.Choices // optional
+	Choices        *written.MergeChoices // optional
 }
 
 // Decide implements [command.Command].
@@ -94,7 +94,7 @@ func (c SamePerson) Decide(v command.View) ([]core.Draft, error) {
 }
 
 // compareTerms names the terms that stay behind with the other record.
-func (t twin) compareTerms(v command.View, gone twin, choices *written.Choices) error {
+func (t Twin) compareTerms(v command.View, gone Twin, choices *written.MergeChoices) error {
 	if gone.bookings == nil {
 		return nil
 	}
@@ -107,7 +107,7 @@ func (t twin) compareTerms(v command.View, gone twin, choices *written.Choices) 
 }
 
 // ownTerms describes the terms that a lead agreed for the record's bookings, if any.
-func (t twin) ownTerms(facts bookings.PaymentFacts) string {
+func (t Twin) ownTerms(facts bookings.PaymentFacts) string {
 	for _, booking := range slices.Backward(t.bookings) {
 		if terms := facts.Agreed(booking, t.ID).Terms; terms.Payer != core.PayerUnset {
 			return terms.PayerWords()
@@ -117,7 +117,7 @@ func (t twin) ownTerms(facts bookings.PaymentFacts) string {
 }
 
 // adoptPayer keeps what a list said of the other record, unless a host may already have been told who pays.
-func (t twin) adoptPayer(v command.View, gone twin, choices *written.Choices) ([]core.Draft, error) {
+func (t Twin) adoptPayer(v command.View, gone Twin, choices *written.MergeChoices) ([]core.Draft, error) {
 	if t.Facts.Org != gone.Facts.Org {
 		return nil, nil
 	}
@@ -141,7 +141,7 @@ func (t twin) adoptPayer(v command.View, gone twin, choices *written.Choices) ([
 		}
 		return nil, err
 	}
-	payer := written.Pick(choices, label, last, first, words)
+	payer := written.PickValue(choices, label, last, first, words)
 	if payer == own {
 		return nil, err
 	}
@@ -159,7 +159,7 @@ func includesName(p core.Personal, of core.Personal) bool {
 }
 
 // adoptPlan moves the other record's journey, outside arrangements and volunteers to this one.
-func (t twin) adoptPlan(v command.View, gone twin, choices *written.Choices) ([]core.Draft, error) {
+func (t Twin) adoptPlan(v command.View, gone Twin, choices *written.MergeChoices) ([]core.Draft, error) {
 	if hidden, err := arrivals.HidesConfidences(v, &gone.Journey); err != nil || hidden {
 		return nil, cmp.Or(err, error(core.Errorf(core.Refused,
 			"You cannot merge these records, because one has private answers or steps that you cannot see. "+
@@ -186,15 +186,15 @@ func (t twin) adoptPlan(v command.View, gone twin, choices *written.Choices) ([]
 	for _, o := range gone.offers {
 		for _, p := range o.Pairings {
 			if p.Facts.Arrival == gone.ID && v.System().ActsFor(v.Actor(), p.Facts.GuestOrg, core.DateOf(v.Now())) {
-				drafts = append(drafts, handOver(o, p, t.ID))
+				drafts = append(drafts, handOverPairing(o, p, t.ID))
 			}
 		}
 	}
 	return drafts, nil
 }
 
-// twin is one of two arrivals that are one person.
-type twin struct {
+// Twin is one of two arrivals that are one person.
+type Twin struct {
 	*core.Arrival
 	whole      core.ArrivalFacts // with the sealed ones
 	Personal   core.Personal
@@ -207,28 +207,28 @@ type twin struct {
 }
 
 // TwinOf reads an arrival that the actor may merge. It refuses one that has been merged already.
-func TwinOf(v command.View, id core.ID) (twin, error) {
+func TwinOf(v command.View, id core.ID) (Twin, error) {
 	a, err := guests.ArrivalToChange(v, id)
 	if err != nil {
-		return twin{}, err
+		return Twin{}, err
 	}
 	if a.Closed && a.Reason == core.ReasonReplaced || !a.JoinedTo.IsZero() {
-		return twin{}, core.Errorf(core.Refused, "One of these records has already been merged into another record. "+
+		return Twin{}, core.Errorf(core.Refused, "One of these records has already been merged into another record. "+
 			"Choose the record it was merged into instead.")
 	}
 	opened, err := a.Opened(v.Opened)
 	if err != nil {
-		return twin{}, err
+		return Twin{}, err
 	}
 	if _, open := opened[core.FieldGivenName]; !open || a.Erased {
-		return twin{}, core.Errorf(core.Refused, "You cannot merge these records, because you cannot see the name in one of them. "+
+		return Twin{}, core.Errorf(core.Refused, "You cannot merge these records, because you cannot see the name in one of them. "+
 			"Ask a lead at %s to merge them.", command.OrgLabel(a.Facts.Org))
 	}
 	text, err := v.Text(a.AliasIn())
 	if err != nil {
-		return twin{}, err
+		return Twin{}, err
 	}
-	t := twin{Arrival: a, whole: a.Facts.Unsealed(opened), Personal: guests.PersonalOf(opened), alias: text[core.FieldAlias]}
+	t := Twin{Arrival: a, whole: a.Facts.Unsealed(opened), Personal: guests.PersonalOf(opened), alias: text[core.FieldAlias]}
 	if t.alias == a.Facts.Alias() {
 		t.alias = "" // a generated alias, so generate it again
 	}
@@ -241,7 +241,7 @@ func TwinOf(v command.View, id core.ID) (twin, error) {
 }
 
 // readEntries finds when the record was last changed, and the rooms and offers that were asked for it.
-func (t *twin) readEntries(v command.View) error {
+func (t *Twin) readEntries(v command.View) error {
 	entries, err := v.Parts(t.ID)
 	if err != nil {
 		return err
@@ -276,7 +276,7 @@ func (t *twin) readEntries(v command.View) error {
 	return nil
 }
 
-func (t *twin) findLandingSet(entries []*core.Entry) {
+func (t *Twin) findLandingSet(entries []*core.Entry) {
 	var was core.ArrivalFacts
 	for _, e := range slices.SortedFunc(slices.Values(entries), func(a, b *core.Entry) int { return cmp.Compare(a.Clock, b.Clock) }) {
 		is := was
@@ -294,7 +294,7 @@ func (t *twin) findLandingSet(entries []*core.Entry) {
 }
 
 // before reports whether t is kept rather than o.
-func (t twin) before(o twin) bool {
+func (t Twin) before(o Twin) bool {
 	switch {
 	case t.bed != o.bed:
 		return t.bed

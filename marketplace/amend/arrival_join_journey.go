@@ -18,18 +18,18 @@ type journeyMerge struct {
 	v       command.View
 	kept    *core.Arrival
 	other   *core.JourneyLog
-	choices *written.Choices
+	choices *written.MergeChoices
 	drafts  []core.Draft
 	err     error // the first
 }
 
 // adoptJourney keeps what this record says, unless the user chose otherwise.
-func adoptJourney(v command.View, a *core.Arrival, other *core.JourneyLog, choices *written.Choices) ([]core.Draft, error) {
+func adoptJourney(v command.View, a *core.Arrival, other *core.JourneyLog, choices *written.MergeChoices) ([]core.Draft, error) {
 	m := journeyMerge{v: v, kept: a, other: other, choices: choices}
 	m.team()
 	m.answers()
 	m.ticks()
-	if home := written.Pick(choices, "Next home", a.Journey.Home, other.Home, inShort); home != a.Journey.Home {
+	if home := written.PickValue(choices, "Next home", a.Journey.Home, other.Home, inShort); home != a.Journey.Home {
 		m.drafts = append(m.drafts, core.Draft{Fact: &core.NextHomePlanned{Arrival: a.ID, Home: home}})
 	}
 	return m.drafts, m.err
@@ -82,14 +82,14 @@ func (m *journeyMerge) answers() {
 	var staying []core.Field
 	for _, field := range slices.Sorted(maps.Keys(own.Texts)) {
 		words := func(value string) string {
-			_, text := arrivals.Describe(field, value)
+			_, text := arrivals.DescribeField(field, value)
 			return text
 		}
-		if text := own.Texts[field]; written.Pick(m.choices, arrivals.GuestFieldLabels[field], text, other.Texts[field], words) == text {
+		if text := own.Texts[field]; written.PickValue(m.choices, arrivals.FieldLabels[field], text, other.Texts[field], words) == text {
 			staying = append(staying, field)
 		}
 	}
-	buddy := written.Pick(m.choices, "Would like a buddy", own.Buddy, other.Buddy, core.Wish.Label)
+	buddy := written.PickValue(m.choices, "Would like a buddy", own.Buddy, other.Buddy, core.Wish.Label)
 	for _, o := range m.other.Answers {
 		m.again(o, &core.AnswersGiven{Arrival: m.kept.ID, Buddy: buddy}, staying...)
 	}
@@ -106,10 +106,10 @@ func (m *journeyMerge) ticks() {
 			continue
 		}
 		usual, second := theirs.Fact.On, ours.Fact.On
-		if arrivals.CountingTick([]core.Signed[core.StepTicked]{ours, theirs}, core.Told{}).Ref == ours.Ref {
+		if arrivals.CountingTick([]core.Authored[core.StepTicked]{ours, theirs}, core.Told{}).Ref == ours.Ref {
 			usual, second = second, usual
 		}
-		keepsOurs := written.Pick(m.choices, arrivals.DayLabel(day), usual, second, core.Date.Long) == ours.Fact.On
+		keepsOurs := written.PickValue(m.choices, arrivals.DayLabel(day), usual, second, core.Date.Long) == ours.Fact.On
 		for _, t := range other[day] {
 			leftOut[t.Ref] = keepsOurs
 		}

@@ -42,7 +42,7 @@ func TestAMergeKeepsOneWholeLanding(t *testing.T) {
 					r.Personal = core.Personal{Given: "Bea", Family: "Cruz", Flight: l.flight}
 				})
 			}
-			merge := amend.SamePerson{Arrival: add(first, "other"), Other: add(c.second, "nurse"), Choices: &written.Choices{}}
+			merge := amend.SamePerson{Arrival: add(first, "other"), Other: add(c.second, "nurse"), Choices: &written.MergeChoices{}}
 			w.Founder.Do(arrivals.EditPersonal{Arrival: merge.Arrival, Edit: func(p *core.Personal) { p.Phone = "07700 900303" }})
 			kept := w.Arrival(w.Founder.Do(merge).Subjects[0])
 			opened, err := kept.Opened(w.Founder.View().Opened)
@@ -72,8 +72,8 @@ func TestEitherValueCanBeChosenInAMerge(t *testing.T) {
 			lead.Do(arrivals.TickStep{Arrival: id, Step: core.DayChildren, State: core.StepPlanned, On: day + 9})
 			return id
 		}
-		compare := func(a, b core.ID) []written.Difference {
-			var trial written.Choices
+		compare := func(a, b core.ID) []written.MergeDifference {
+			var trial written.MergeChoices
 			_, err := amend.SamePerson{Arrival: a, Other: b, Choices: &trial}.Decide(lead.View())
 			expect.NoError(t, err)
 			return trial.Found
@@ -83,7 +83,7 @@ func TestEitherValueCanBeChosenInAMerge(t *testing.T) {
 			keep[d.Label] = []string{min(d.Kept, d.Dropped), max(d.Kept, d.Dropped)}[chosen] // the first record's values sort first
 		}
 		expect.Equal(t, len(keep), 9, keep)
-		kept := lead.Do(amend.SamePerson{Arrival: first, Other: second, Choices: &written.Choices{Keep: keep}}).Subjects[0]
+		kept := lead.Do(amend.SamePerson{Arrival: first, Other: second, Choices: &written.MergeChoices{Keep: keep}}).Subjects[0]
 		expect.Len(t, compare(kept, add(chosen)), 0, "it now equals the chosen record")
 	}
 }
@@ -97,9 +97,9 @@ func TestAMergeNamesPaymentTermsThatItDrops(t *testing.T) {
 	lead.Do(bookings.CancelBooking{Booking: cancelled, Side: core.SideGuest})
 	lead.Booked(lead, room, second, w.Stay(60, 28))
 
-	var choices written.Choices
+	var choices written.MergeChoices
 	lead.Do(amend.SamePerson{Arrival: first, Other: second, Choices: &choices})
-	want := written.Difference{Label: "Payment terms", Kept: "the usual terms", Dropped: "the trust pays for up to 20 nights", Fixed: true}
+	want := written.MergeDifference{Label: "Payment terms", Kept: "the usual terms", Dropped: "the trust pays for up to 20 nights", Fixed: true}
 	expect.Equal(t, slices.Contains(choices.Found, want), true, choices.Found)
 }
 

@@ -11,28 +11,27 @@ import (
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/guests"
-	"settle.example/settle/marketplace/members"
 )
 
 // mergedWith returns the change that gives t the values of both records.
-func (t twin) mergedWith(gone twin, ref *assets.Reference, choices *written.Choices) arrivals.ChangeArrival {
+func (t Twin) mergedWith(gone Twin, ref *assets.Reference, choices *written.MergeChoices) arrivals.ChangeArrival {
 	last, first := t, gone
 	if first.written > last.written {
 		last, first = first, last
 	}
-	name, otherName := nameWith(t.Personal, gone.Personal, choices)
+	name, otherName := mergedName(t.Personal, gone.Personal, choices)
 	if includesName(last.Personal, name) && otherName == "" {
 		name = last.Personal // its capitals or accents may be a correction
 	}
 	landing := t.landingWith(gone, choices)
-	facts := mergedWith(last.whole, first.whole, ref, choices)
+	facts := mergedFacts(last.whole, first.whole, ref, choices)
 	facts.Org, facts.At, facts.Airport = t.Facts.Org, landing.at, landing.airport
 	choices.Drop("Trust", ref.OrganisationName(t.Facts.Org), ref.OrganisationName(gone.Facts.Org))
 
-	p := personalMergedWith(guests.WithoutMistyped(last.Personal), guests.WithoutMistyped(first.Personal), choices)
+	p := mergedPersonal(guests.WithoutMistyped(last.Personal), guests.WithoutMistyped(first.Personal), choices)
 	p.Given, p.Family, p.Flight, p.Terminal = name.Given, name.Family, landing.flight, landing.terminal
 	if otherName != "" {
-		p.Note = members.Add(p.Note, "Also recorded as: "+otherName)
+		p.Note = written.AddLines(p.Note, "Also recorded as: "+otherName)
 	}
 	p.Reference = cmp.Or(t.Personal.Reference, gone.Personal.Reference) // it belongs with the record's import key
 	choices.Drop("Reference", p.Reference, gone.Personal.Reference)
@@ -40,7 +39,7 @@ func (t twin) mergedWith(gone twin, ref *assets.Reference, choices *written.Choi
 }
 
 // aliasAfterMerge only keeps an alias whose staff group, day and airport are still right.
-func aliasAfterMerge(facts core.ArrivalFacts, records ...twin) string {
+func aliasAfterMerge(facts core.ArrivalFacts, records ...Twin) string {
 	facts.Group = core.PlainGroup(facts.Group)
 	for _, t := range records {
 		if t.alias != "" && t.Facts.Alias() == facts.Alias() {
@@ -50,27 +49,27 @@ func aliasAfterMerge(facts core.ArrivalFacts, records ...twin) string {
 	return facts.Alias()
 }
 
-func mergedWith(f core.ArrivalFacts, other core.ArrivalFacts, ref *assets.Reference, choices *written.Choices) core.ArrivalFacts {
-	f.Group = written.Pick(choices, "Staff group", f.Group, other.Group, func(group string) string {
+func mergedFacts(f core.ArrivalFacts, other core.ArrivalFacts, ref *assets.Reference, choices *written.MergeChoices) core.ArrivalFacts {
+	f.Group = written.PickValue(choices, "Staff group", f.Group, other.Group, func(group string) string {
 		if group == core.GroupOther { // which is what a list without professions gives
 			return ""
 		}
 		return ref.StaffGroupLabel(group)
 	})
-	f.Site = written.Pick(choices, "Workplace", f.Site, other.Site, func(code string) string {
+	f.Site = written.PickValue(choices, "Workplace", f.Site, other.Site, func(code string) string {
 		site, _ := ref.Workplace(code)
 		return JoinKnown(cmp.Or(site.Name, code), site.Postcode)
 	})
-	f.Route = written.Pick(choices, "Recruitment route", f.Route, other.Route, core.Route.Label)
-	f.Nights = written.Pick(choices, "Nights needed", f.Nights, other.Nights, strconv.Itoa)
-	f.Budget = written.Pick(choices, "Budget", f.Budget, other.Budget, core.Pence.Week)
+	f.Route = written.PickValue(choices, "Recruitment route", f.Route, other.Route, core.Route.Label)
+	f.Nights = written.PickValue(choices, "Nights needed", f.Nights, other.Nights, strconv.Itoa)
+	f.Budget = written.PickValue(choices, "Budget", f.Budget, other.Budget, core.Pence.Week)
 	f.Needs |= other.Needs
 	f.Languages = JoinLanguages(f.Languages, other.Languages, choices)
 	return f
 }
 
 // JoinLanguages returns the languages of both records, as many as fit. It reports the rest as dropped.
-func JoinLanguages(own, other []string, choices *written.Choices) []string {
+func JoinLanguages(own, other []string, choices *written.MergeChoices) []string {
 	all := slices.Clone(own)
 	for _, language := range other {
 		if !slices.Contains(all, language) {
@@ -82,15 +81,15 @@ func JoinLanguages(own, other []string, choices *written.Choices) []string {
 	return all[:n]
 }
 
-func personalMergedWith(p core.Personal, other core.Personal, choices *written.Choices) core.Personal {
+func mergedPersonal(p core.Personal, other core.Personal, choices *written.MergeChoices) core.Personal {
 	p.Email = choices.Text("Email", p.Email, other.Email)
 	p.Phone = choices.Text("Phone", p.Phone, other.Phone)
 	if p.MeeterWords()+other.MeeterWords() != "" {
-		p.SetPickup(pickupWith(p, other, choices))
+		p.SetPickup(mergedPickup(p, other, choices))
 		other.SetPickup(p)
 	}
 	if conflict(p.Taxi, other.Taxi) { // one firm must not get the other's number
-		taxi := written.Pick(choices, "Taxi", &p, &other, (*core.Personal).TaxiWords)
+		taxi := written.PickValue(choices, "Taxi", &p, &other, (*core.Personal).TaxiWords)
 		p.Taxi, p.TaxiPhone = taxi.Taxi, taxi.TaxiPhone
 	} else {
 		p.Taxi = cmp.Or(p.Taxi, other.Taxi)
@@ -102,7 +101,7 @@ func personalMergedWith(p core.Personal, other core.Personal, choices *written.C
 		if words(&p) == "" {
 			kept = &other
 		} else if conflict(words(&p), words(&other)) {
-			kept = written.Pick(choices, "Named "+kind.String(), &p, &other, words)
+			kept = written.PickValue(choices, "Named "+kind.String(), &p, &other, words)
 		}
 		name, phone := kept.Helper(kind)
 		p.SetHelper(kind, name, phone)
@@ -110,32 +109,32 @@ func personalMergedWith(p core.Personal, other core.Personal, choices *written.C
 	p.TaxiFare = choices.Text("Who pays for the taxi", p.TaxiFare, other.TaxiFare)
 	p.Wish = choices.Text("Wish about a volunteer", p.Wish, other.Wish)
 	p.WomensRoom = choices.Text("Can have a room for women", p.WomensRoom, other.WomensRoom)
-	p.Note = members.Add(other.Note, p.Note)
+	p.Note = written.AddLines(other.Note, p.Note)
 	return p
 }
 
-// pickupWith returns the record whose pickup stays, so that a colleague never gets someone else's number.
-func pickupWith(p core.Personal, other core.Personal, choices *written.Choices) core.Personal {
+// mergedPickup returns the record whose pickup stays, so that a colleague never gets someone else's number.
+func mergedPickup(p core.Personal, other core.Personal, choices *written.MergeChoices) core.Personal {
 	words := func(p *core.Personal) string { return cmp.Or(p.TaxiWords(), p.MeeterWords()) }
 	switch {
 	case conflict(words(&p), words(&other)):
-		return *written.Pick(choices, "Who will meet them", &p, &other, words)
+		return *written.PickValue(choices, "Who will meet them", &p, &other, words)
 	case words(&p) == "":
 		return other
 	}
 	return p
 }
 
-// nameWith returns the record whose name stays, and the other name unless it is only a shorter form. A record usually
+// mergedName returns the record whose name stays, and the other name unless it is only a shorter form. A record usually
 // keeps the name that its list uses, so that a later import recognises both.
-func nameWith(p core.Personal, other core.Personal, choices *written.Choices) (kept core.Personal, dropped string) {
+func mergedName(p core.Personal, other core.Personal, choices *written.MergeChoices) (kept core.Personal, dropped string) {
 	whole := func(p core.Personal) string { return strings.TrimSpace(p.Given + " " + p.Family) }
 	switch {
 	case includesName(p, other):
 		return p, ""
 	case includesName(other, p):
 		return other, ""
-	case written.Pick(choices, "Name", p, other, whole) == other:
+	case written.PickValue(choices, "Name", p, other, whole) == other:
 		return other, whole(p)
 	}
 	return p, whole(other)
@@ -148,13 +147,13 @@ type flightPlan struct {
 }
 
 // landingWith prefers the landing that was recorded last, whatever else has been saved since.
-func (t twin) landingWith(gone twin, choices *written.Choices) flightPlan {
+func (t Twin) landingWith(gone Twin, choices *written.MergeChoices) flightPlan {
 	newer := flightPlan{t.Facts.At, t.Facts.Airport, t.Personal.Terminal, t.Personal.Flight}
 	older := flightPlan{gone.Facts.At, gone.Facts.Airport, gone.Personal.Terminal, gone.Personal.Flight}
 	if gone.landingSet > t.landingSet {
 		newer, older = older, newer
 	}
-	return written.Pick(choices, "Arrival", newer.filledFrom(older), older.filledFrom(newer), flightPlan.words)
+	return written.PickValue(choices, "Arrival", newer.filledFrom(older), older.filledFrom(newer), flightPlan.words)
 }
 
 func (p flightPlan) filledFrom(other flightPlan) flightPlan {
@@ -180,7 +179,7 @@ func (p flightPlan) words() string {
 }
 
 // conflict reports whether two texts are both known and differ.
-func conflict(a, b string) bool { return a != "" && b != "" && !written.Same(a, b) }
+func conflict(a, b string) bool { return a != "" && b != "" && !written.SameText(a, b) }
 
 // JoinKnown joins the parts that are not empty with commas.
 func JoinKnown(parts ...string) string {

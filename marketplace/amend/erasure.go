@@ -26,7 +26,7 @@ func (c EraseSubject) Decide(v command.View) ([]core.Draft, error) {
 	case core.CodeOf(err) != core.NotFound:
 		return nil, err
 	}
-	drafts, err := command.Erase(v, c.Subject, func(e *core.Entry) bool { return e.Subject == c.Subject })
+	drafts, err := EraseParts(v, c.Subject, func(e *core.Entry) bool { return e.Subject == c.Subject })
 	if r, missing := v.Room(c.Subject); missing == nil && r.State == core.RoomRetired && (err == nil || command.IsRefusal(err)) {
 		if photos := photoErasure(r, v.System(), v.Actor(), core.DateOf(v.Now())); photos != nil {
 			return append(drafts, photos...), nil
@@ -35,43 +35,37 @@ func (c EraseSubject) Decide(v command.View) ([]core.Draft, error) {
 	return drafts, err
 }
 
-// SetRetention sets how long an organisation keeps its arrivals' details. Existing entries keep their deletion date.
-type SetRetention struct {
-	Org  string
-	Days int
-}
-
-// Decide implements [command.Command].
-func (c SetRetention) Decide(v command.View) ([]core.Draft, error) {
-	sys := v.System()
-	switch err := command.KnownOrg(sys, c.Org); {
-	case err != nil:
+// EraseParts drafts erasures of the private parts about a subject that want selects and the actor may erase.
+func EraseParts(v command.View, about core.ID, want func(*core.Entry) bool) ([]core.Draft, error) {
+	entries, err := v.Parts(about)
+	if err != nil {
 		return nil, err
-	case !v.Actor().Speaks(c.Org):
-		return nil, core.Errorf(core.NotAllowed, "Only a lead at %s or a coordinator can change how long details are kept. Ask one of them.", command.OrgLabel(c.Org))
-	case c.Days < core.MinRetention || c.Days > core.MaxRetention:
-		return nil, core.Errorf(core.Invalid, "Enter the number of days to keep personal details. It must be between %d and %s.", core.MinRetention, core.Thousands(core.MaxRetention)).On("days")
-	case c.Days == sys.Retention(c.Org):
-		return nil, nil
 	}
-	return []core.Draft{{Fact: &core.RetentionSet{System: sys.ID, Org: c.Org, Days: c.Days}}}, nil
+	return EraseEntries(v, slices.DeleteFunc(entries, func(e *core.Entry) bool { return e.Fact == nil || !want(e) }))
 }
 
-// ErasuresDue erases what an erasure could not reach, because a colleague wrote it or it was on its way: everything
-// about an erased person, and copies of erased entries. Each computer erases what its person may.
-func ErasuresDue(v command.View, a *core.Arrival, erased []core.Ref) (due []core.Draft, err error) {
+// EraseEntries drafts erasures of those of some entries that the actor may erase. It refuses if there are none.
+func EraseEntries(v command.View, entries []*core.Entry) ([]core.Draft, error) {
+	sys, actor := v.System(), v.Actor()
+	var refs []core.Ref
+	others := false
+	for _, e := range entries {
+		if outcome, _ := sys.MayErase(actor, e.Ref); outcome != core.Applied {
+			others = others || e.Ref != sys.Founded
+			continue
+		}
+		refs = append(refs, e.Ref)
+	}
+	parts := slices.Collect(slices.Chunk(refs, core.MaxErased))
 	switch {
-	case a.Erased:
-		due, err = EraseSubject{Subject: a.ID}.Decide(v)
-	case len(erased) > 0:
-		whole := slices.Contains(erased, a.Last) // by an older version
-		due, err = command.Erase(v, a.ID, func(e *core.Entry) bool {
-			c, copied := e.Fact.(*core.JourneyCopied)
-			return whole && core.OfJourney(e) || copied && slices.Contains(erased, c.Of)
-		})
+	case len(parts) == 0 && others:
+		return nil, core.Errorf(core.NotAllowed, "Someone else entered these details. Ask a coordinator to erase them.")
+	case len(parts) == 0:
+		return nil, core.Errorf(core.NotFound, "There are no details to erase.")
 	}
-	if code := core.CodeOf(err); code == core.NotFound || code == core.NotAllowed {
-		return nil, nil
+	var drafts []core.Draft
+	for _, part := range parts {
+		drafts = append(drafts, core.Draft{Fact: &core.PartsErased{Refs: slices.Clone(part)}})
 	}
-	return due, err
+	return drafts, nil
 }

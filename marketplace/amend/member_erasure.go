@@ -57,28 +57,28 @@ func (c ErasePerson) Decide(v command.View) ([]core.Draft, error) {
 	return append(b.Drafts, drafts...), err
 }
 
-// isReliedOn reports whether a guest is staying, or expects to.
-func isReliedOn(b *core.Booking, now core.Instant) bool {
+// isBookingReliedOn reports whether a guest is staying, or expects to.
+func isBookingReliedOn(b *core.Booking, now core.Instant) bool {
 	state := b.StateAt(now)
 	agreed := state.In(core.StateAccepted, core.StateConfirmed, core.StateConflict) || state == core.StateRequested && b.Answered()
 	return state == core.StateArrived || agreed && max(b.Dates.To, b.Facts.Dates.To) >= now.Date()
 }
 
-func pairingIsReliedOn(p *core.Pairing) bool {
+func isPairingReliedOn(p *core.Pairing) bool {
 	return p.State == core.PairingAccepted || p.State == core.PairingAsked && (!p.ConsentAt.IsZero() || !p.Claim.IsZero())
 }
 
 func (m *MemberRecords) refuseWhileReliedOn(now core.Instant) error {
 	for _, r := range m.Rooms {
 		for _, b := range r.Bookings {
-			if isReliedOn(b, now) {
+			if isBookingReliedOn(b, now) {
 				return core.Errorf(core.Refused, "You cannot erase these details yet, because a guest with a booking from %s needs the address. "+
 					"Cancel the booking, or record that the guest has left. Then try again.", b.WholeStay())
 			}
 		}
 	}
 	for _, o := range m.Offers {
-		if slices.ContainsFunc(o.Pairings, pairingIsReliedOn) {
+		if slices.ContainsFunc(o.Pairings, isPairingReliedOn) {
 			return core.Errorf(core.Refused, "You cannot erase these details yet, because a colleague is expecting help (%s). "+
 				"Withdraw the match, or record that it has ended. Then try again.", o.Facts.Kind.Label())
 		}
@@ -104,7 +104,7 @@ func (m *MemberRecords) refuseWhileOwed(v command.View) error {
 func (m *MemberRecords) ErasuresDue(v command.View) (due []core.Draft, _ error) {
 	sys, actor, now := v.System(), v.Actor(), core.InstantOf(v.Now())
 	for _, r := range m.Rooms {
-		due = slices.Concat(due, withdrawal(r, sys, actor, now), photoErasure(r, sys, actor, now.Date()))
+		due = slices.Concat(due, roomWithdrawal(r, sys, actor, now), photoErasure(r, sys, actor, now.Date()))
 	}
 	for _, o := range m.Offers {
 		due = append(due, offerWithdrawal(o, sys, actor, now)...)
@@ -117,7 +117,7 @@ func (m *MemberRecords) ErasuresDue(v command.View) (due []core.Draft, _ error) 
 			entries = append(entries, e)
 		}
 	}
-	erasures, _ := command.EraseEntries(v, entries) // it only refuses if there is nothing that the actor may erase
+	erasures, _ := EraseEntries(v, entries) // it only refuses if there is nothing that the actor may erase
 	return append(due, erasures...), nil
 }
 
@@ -139,12 +139,12 @@ func (m *MemberRecords) isNeededByOthers(v command.View, e *core.Entry) (bool, e
 		return slices.ContainsFunc(hosts, func(host core.ID) bool { return host != m.Person.ID }), err
 	}
 	return slices.ContainsFunc(m.Rooms, func(r *core.Room) bool {
-		return slices.ContainsFunc(r.Bookings, func(b *core.Booking) bool { return b.ID == booking && isReliedOn(b, core.InstantOf(v.Now())) })
+		return slices.ContainsFunc(r.Bookings, func(b *core.Booking) bool { return b.ID == booking && isBookingReliedOn(b, core.InstantOf(v.Now())) })
 	}), nil
 }
 
-// withdrawal declines the room's open requests and retires it. A suspended room stays suspended.
-func withdrawal(r *core.Room, sys *core.System, actor core.Actor, now core.Instant) (due []core.Draft) {
+// roomWithdrawal declines the room's open requests and retires it. A suspended room stays suspended.
+func roomWithdrawal(r *core.Room, sys *core.System, actor core.Actor, now core.Instant) (due []core.Draft) {
 	for _, b := range r.Bookings {
 		if b.StateAt(now) == core.StateRequested && !b.Answered() && r.MayAnswer(sys, actor, now.Date()) {
 			due = append(due, core.Draft{Subject: r.ID, Fact: &core.BookingDeclined{Booking: b.ID}})
@@ -178,7 +178,7 @@ func offerWithdrawal(o *core.Offer, sys *core.System, actor core.Actor, now core
 		return nil
 	}
 	for _, p := range o.Pairings {
-		if p.StateAt(now) == core.PairingAsked && !pairingIsReliedOn(p) {
+		if p.StateAt(now) == core.PairingAsked && !isPairingReliedOn(p) {
 			due = append(due, core.Draft{Subject: o.ID, Fact: &core.PairingAnswered{Pairing: p.ID}})
 		}
 	}

@@ -14,7 +14,7 @@ func TestATrustSetsHowLongItKeepsArrivals(t *testing.T) {
 	m := fixture.NewMarket(t)
 	set := amend.SetRetention{Org: "RTP", Days: 90}
 	_, err := m.Host.Try(set)
-	fixture.Sentence(t, err, core.NotAllowed, "Only a lead at Surrey and Sussex Healthcare NHS Trust")
+	fixture.ExpectError(t, err, core.NotAllowed, "Only a lead at Surrey and Sussex Healthcare NHS Trust")
 	m.Lead.Do(set)
 	facts := core.ArrivalFacts{Org: "RTP", Group: "nurse", At: m.Instant(), Nights: 28}
 	drafts, err := arrivals.RecordArrival{Facts: facts, Personal: core.Personal{Given: "Ada", Family: "Example"}}.Decide(m.Lead.View())

@@ -28,7 +28,7 @@ func TestRewrite(t *testing.T) {
 		},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			amend.Rewrite(c.fact, ids, refs)
+			amend.RewriteIDs(c.fact, ids, refs)
 			expect.Equal(t, c.fact, c.want)
 		})
 	}

@@ -9,7 +9,6 @@ import (
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/rooms"
-	"settle.example/settle/marketplace/volunteers"
 )
 
 // Arrange says that something which an arrival lacks is taken care of outside Settle.
@@ -27,7 +26,7 @@ func (c Arrange) Decide(v command.View) ([]core.Draft, error) {
 	if err != nil {
 		return nil, err
 	}
-	step, days := core.GapSteps[c.Gap], a.DaysOf(c.Gap)
+	step, days := core.GapSteps[c.Gap], a.DaysToArrange(c.Gap)
 	if step == "" {
 		return nil, core.Errorf(core.Invalid, "Choose what you want to mark as arranged. You can choose the bed, the pickup or the dates.")
 	}
@@ -56,7 +55,7 @@ func (c Arrange) Decide(v command.View) ([]core.Draft, error) {
 		}
 	}
 	if err == nil && c.Gap == core.GapPickup {
-		drafts = append(drafts, core.Draft{Fact: &core.ArrivalStep{Arrival: a.ID, Step: core.TaxiFor + a.Facts.LandingKey()}})
+		drafts = append(drafts, core.Draft{Fact: &core.ArrivalStep{Arrival: a.ID, Step: core.TaxiForKey + a.Facts.LandingKey()}})
 	}
 	return drafts, err
 }
@@ -78,20 +77,6 @@ func afterStoppedStay(v command.View, a *core.Arrival, nights core.Range) (core.
 		nights = core.Range{today, max(nights.To, b.Dates.To)}
 	}
 	return nights, err
-}
-
-// ArrangedWords is [core.Arrangement.Label] with the address, if there is one.
-func (d *ArrivalDetail) ArrangedWords(a core.Arrangement) string {
-	if address := d.Addresses[a.Said]; address != "" {
-		return a.Label() + " (" + address + ")"
-	}
-	if a.Gap == core.GapAstray && d.Airport == "" {
-		return "The booking dates are correct for their arrival on " + a.Days.From.Long()
-	}
-	if d.OwnHome && a.Gap == core.GapBed {
-		return "They have somewhere to live, so they do not need a bed from " + a.Days.From.Long()
-	}
-	return a.Label()
 }
 
 // AddressesFor seals those addresses again, for the trust that the arrival is moving to.
@@ -142,28 +127,4 @@ func (c Unarrange) Decide(v command.View) ([]core.Draft, error) {
 		drafts = append(drafts, core.Draft{Fact: &core.NextHomePlanned{Arrival: a.ID, Home: home}})
 	}
 	return drafts, nil
-}
-
-// ArrivalDetail is an arrival's page.
-type ArrivalDetail struct {
-	guests.ArrivalRow
-	Given, Family string
-	Email, Phone  string
-	Flight        string
-	Terminal      string
-	Note          string
-	Languages     []string
-	Bookings      []bookings.BookingRow
-	Pairings      []volunteers.PairingRow
-	Mine          bool
-	Erased        bool
-	Tasks         []command.Task // one for each gap that shows now
-	Arranged      []core.Arrangement
-	Home          core.NextHome
-
-	MovingTo  string // the organisation of a move that is waiting for a coordinator's computer
-	MovedAway bool   // from the user's organisation
-
-	Addresses  map[core.Ref]string // of the beds in Arranged, where they were entered and can be read
-	BedsToBook []core.Range        // those that a stop delayed, which can now be booked without notice
 }

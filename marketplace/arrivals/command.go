@@ -6,11 +6,9 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/guests"
-	"settle.example/settle/marketplace/volunteers"
 )
 
 // RecordArrival records a colleague who comes from overseas. Their organisation's leads and coordinators may do it.
@@ -55,7 +53,7 @@ func (c ChangeArrival) Decide(v command.View) ([]core.Draft, error) {
 	case c.Was != nil:
 		c.rebaseOn(a, opened)
 	case c.Personal == nil:
-		guests.KeepSealed(&c.Facts, a.Facts, opened)
+		guests.KeepSealedFacts(&c.Facts, a.Facts, opened)
 	}
 	c.Facts.Import = a.Facts.Import
 	if c.Facts.Org == "" {
@@ -82,7 +80,7 @@ func (c ChangeArrival) Decide(v command.View) ([]core.Draft, error) {
 	if err != nil {
 		return nil, err
 	}
-	edited, err := edited(v, a, &facts, private)
+	edited, err := editDraft(v, a, &facts, private)
 	if err != nil {
 		return nil, err
 	}
@@ -101,33 +99,33 @@ func arrivalDraft(v command.View, facts core.ArrivalFacts, alias string, p core.
 	none := core.Private{}
 	facts = facts.Clone()
 	facts.Airport = strings.ToUpper(strings.TrimSpace(facts.Airport))
-	if err := command.KnownOrg(v.System(), facts.Org); err != nil {
+	if err := command.CheckOrg(v.System(), facts.Org); err != nil {
 		return facts, none, err
 	}
 	if !v.System().ActsFor(v.Actor(), facts.Org, core.DateOf(v.Now())) {
 		return facts, none, core.Errorf(core.NotAllowed, "Only a lead at %s or a coordinator can add arrivals for that organisation. "+
 			"Ask one of them.", command.OrgLabel(facts.Org))
 	}
-	if err := check(&facts); err != nil {
+	if err := checkFacts(&facts); err != nil {
 		return facts, none, err
 	}
 	alias, err := command.Tidy("alias", alias, core.MaxName)
 	if err != nil {
 		return facts, none, err
 	}
-	fields, err := guests.Fields(p)
+	fields, err := guests.PersonalFields(p)
 	if err := cmp.Or(err, guests.CheckNumbers(p, guests.PersonalOf(opened))); err != nil {
 		return facts, none, err
 	}
-	facts = guests.Seal(facts, fields, before, opened)
+	facts = guests.SealSensitive(facts, fields, before, opened)
 	if alias == "" || strings.Contains(strings.ToLower(alias), core.GroupRefugee) {
 		alias = facts.Alias()
 	}
-	return facts, guests.Private(&facts, alias, fields), nil
+	return facts, guests.PrivatePart(&facts, alias, fields), nil
 }
 
-// check validates the user's input.
-func check(f *core.ArrivalFacts) error {
+// checkFacts validates the user's input.
+func checkFacts(f *core.ArrivalFacts) error {
 	switch {
 	case f.Group == "" || len(f.Group) > core.MaxShortCode:
 		return core.Errorf(core.Invalid, "Select the arrival’s staff group.").On("group")
@@ -138,151 +136,17 @@ func check(f *core.ArrivalFacts) error {
 	case f.Budget < 0 || f.Budget > core.MaxWeek:
 		return core.Errorf(core.Invalid, "%s is not a valid weekly rent. Enter an amount up to %s, or leave it blank.", f.Budget, core.MaxWeek).On("budget")
 	case len(f.Airport) > core.MaxShortCode:
-		return core.Errorf(core.Invalid, "%q is not an airport code. Enter the 3-letter code, like LHR.", core.Clip(f.Airport)).On("airport")
+		return core.Errorf(core.Invalid, "%q is not an airport code. Enter the 3-letter code, like LHR.", core.Excerpt(f.Airport)).On("airport")
 	case len(f.Site) > core.MaxShortCode:
-		return core.Errorf(core.Invalid, "%q is not a workplace code. Select a workplace from the list.", core.Clip(f.Site)).On("site")
+		return core.Errorf(core.Invalid, "%q is not a workplace code. Select a workplace from the list.", core.Excerpt(f.Site)).On("site")
 	case !core.ValidLanguages(f.Languages):
 		return core.Errorf(core.Invalid, "Enter up to %d language codes, like “en” for English or “yo” for Yoruba.", core.MaxLanguages).On("languages")
 	}
 	return nil
 }
 
-// CloseArrival records that a newcomer will not come, or has settled in, and ends their open bookings and pairings.
-type CloseArrival struct {
-	Arrival core.ID
-	Reason  core.Reason
-	Open    *Agreed // what to end; nil for nothing
-}
-
-// Agreed lists open bookings and pairings. A booking that is shared continues for the other guests.
-type Agreed struct {
-	Bookings []core.ID
-	Pairings []core.ID
-}
-
-// Closing returns the command that closes the arrival and ends all that is open, and the people who will be told.
-func (d *ArrivalDetail) Closing(why core.Reason) (c CloseArrival, told []string) {
-	var open Agreed
-	tell := func(name, org string) {
-		if name == "" {
-			name = org
-		}
-		if name != "" && !slices.Contains(told, name) {
-			told = append(told, name)
-		}
-	}
-	for i := range d.Bookings {
-		b := &d.Bookings[i]
-		if b.State.In(core.StateDraft, core.StateRequested, core.StateAccepted, core.StateConfirmed, core.StateConflict) || b.State == core.StateArrived && b.People > 1 {
-			open.Bookings = append(open.Bookings, b.Booking)
-			if b.State != core.StateDraft && b.State != core.StateArrived {
-				tell(b.HostName, b.HostOrg)
-			}
-		}
-	}
-	for i := range d.Pairings {
-		if p := &d.Pairings[i]; p.State == core.PairingAsked || p.State == core.PairingAccepted {
-			open.Pairings = append(open.Pairings, p.Pairing)
-			if bookings.NeverCame(why) || !p.Over {
-				tell(p.Volunteer, "")
-			}
-		}
-	}
-	return CloseArrival{Arrival: d.Arrival, Reason: why, Open: &open}, told
-}
-
-// Decide implements [command.Command].
-func (c CloseArrival) Decide(v command.View) ([]core.Draft, error) {
-	a, err := guests.ArrivalToChange(v, c.Arrival)
-	if err != nil {
-		return nil, err
-	}
-	if a.Closed {
-		return nil, core.Errorf(core.Refused, "This arrival’s record is already closed.")
-	}
-	if c.Reason == core.ReasonArrivalCancelled {
-		if err := refuseIfArrived(v, a); err != nil {
-			return nil, err
-		}
-	}
-	open := Agreed{}
-	if c.Open != nil {
-		open = *c.Open
-	}
-	var drafts []core.Draft
-	add := func(more []core.Draft, err error) error {
-		drafts = append(drafts, more...)
-		return err
-	}
-	for _, id := range open.Bookings {
-		_, b, err := bookings.BookingOf(v, id)
-		if err != nil {
-			return nil, err
-		}
-		if remove, known := bookings.RemovalOnClosing(b, a.ID, c.Reason, core.InstantOf(v.Now())); known {
-			if err := add(remove.Decide(v)); err != nil {
-				return nil, err
-			}
-		}
-		if !slices.Equal(b.Guests(), []core.ID{a.ID}) {
-			continue
-		}
-		switch b.StateAt(core.InstantOf(v.Now())) {
-		case core.StateDraft, core.StateRequested, core.StateAccepted:
-			err = add(bookings.WithdrawBooking{Booking: id}.Decide(v))
-		case core.StateConfirmed, core.StateConflict:
-			err = add(bookings.CancelBooking{Booking: id, Side: core.SideGuest, Reason: c.Reason}.Decide(v))
-		default:
-		}
-		if err != nil {
-			return nil, err
-		}
-	}
-	for _, id := range open.Pairings {
-		o, p, err := volunteers.PartyTo(v, id)
-		if err != nil {
-			return nil, err
-		}
-		if p.Facts.Arrival != a.ID || p.State != core.PairingAsked && p.State != core.PairingAccepted {
-			continue
-		}
-		if err := add(c.endHelp(v, a, o.Facts.Kind, p)); err != nil {
-			return nil, err
-		}
-	}
-	return append(drafts, core.Draft{Subject: a.ID, Fact: &core.ArrivalClosed{Reason: c.Reason}}), nil
-}
-
-// refuseIfArrived includes a stay whose nights have passed, because its rent would still be owed.
-func refuseIfArrived(v command.View, a *core.Arrival) error {
-	today := core.DateOf(v.Now())
-	for _, nights := range []core.Range{{today, today + core.EarlyArrivalDays}, {today - core.MaxNoteAge, today}} {
-		id, err := v.BookedElsewhere(a.ID, nights, core.ID{})
-		if err != nil {
-			return err
-		}
-		if _, b, err := bookings.BookingOf(v, id); err == nil && b.State == core.StateArrived && len(b.Guests()) == 1 {
-			return bookings.RefuseEnd(v, b, core.ReasonArrivalCancelled)
-		}
-	}
-	return nil
-}
-
-// endHelp withdraws a pairing, so that its volunteer is told. Help that has already been given is not withdrawn.
-func (c CloseArrival) endHelp(v command.View, a *core.Arrival, kind core.OfferKind, p *core.Pairing) ([]core.Draft, error) {
-	help := volunteers.PairingRow{Kind: kind, State: p.State, At: p.Facts.At, Contacts: p.Contacts}
-	help.Begins = max(a.Facts.At, p.AnsweredAt).Date()
-	switch {
-	case bookings.NeverCame(c.Reason) || !help.IsOverAt(core.InstantOf(v.Now())):
-		return volunteers.TakeBackPairing{Pairing: p.ID, Reason: c.Reason}.Decide(v)
-	case kind.OneOff(): // someone still has to record whether it happened
-		return nil, nil
-	}
-	return volunteers.FinishPairing{Pairing: p.ID, To: core.PairingEnded}.Decide(v)
-}
-
-// edited drafts the RecordEdited for a change, by comparing it with the readable values.
-func edited(v command.View, a *core.Arrival, next *core.ArrivalFacts, private core.Private) (core.Draft, error) {
+// editDraft drafts the RecordEdited for a change, by comparing it with the readable values.
+func editDraft(v command.View, a *core.Arrival, next *core.ArrivalFacts, private core.Private) (core.Draft, error) {
 	both := func(text, sealed map[core.Field]string) map[core.Field]string {
 		all := map[core.Field]string{core.FieldAlias: text[core.FieldAlias]}
 		maps.Copy(all, sealed)
@@ -299,28 +163,9 @@ func edited(v command.View, a *core.Arrival, next *core.ArrivalFacts, private co
 	fact := &core.RecordEdited{Of: a.ID, Facts: core.ChangedFacts(&a.Facts, next)}
 	err := core.ArrivalShape.Describe(fact, a.Last, core.Merged{Apart: a.Apart, Heads: a.Heads}, read, both(private.Text, private.Seal[0].Fields))
 	if a.Facts.Route == next.Route && slices.Contains(fact.Fields, core.FieldRoute) {
-		fact.Facts = append(fact.Facts, core.RouteKey) // else a plain route that was written meanwhile would hide this one
+		fact.Facts = append(fact.Facts, core.RouteFactKey) // else a plain route that was written meanwhile would hide this one
 	}
 	return core.Draft{Fact: fact}, err
-}
-
-// ArrivalSeen is an arrival as a form loaded it.
-type ArrivalSeen struct {
-	Facts    core.ArrivalFacts
-	Personal core.Personal
-}
-
-// Seen returns the recorded values that the page shows.
-func (d *ArrivalDetail) Seen() *ArrivalSeen {
-	p := d.Personal
-	p.Given, p.Family, p.Email, p.Phone, p.Flight, p.Terminal, p.Note, p.Reference = d.Given, d.Family, d.Email, d.Phone, d.Flight, d.Terminal, d.Note, d.Ref
-	return &ArrivalSeen{
-		Facts: core.ArrivalFacts{
-			Org: d.Org, Site: d.Site, Group: d.Group, Route: d.Route, At: d.At, Airport: d.Airport, Nights: d.Nights, Needs: d.Needs,
-			Budget: d.Budget, Languages: d.Languages,
-		},
-		Personal: p,
-	}
 }
 
 // rebaseOn replaces the values that the user left unchanged with the current ones.
@@ -379,4 +224,15 @@ func liftErasure(v command.View, id core.ID) (drafts []core.Draft, _ error) {
 		}
 	}
 	return drafts, err
+}
+
+// NamedKinds are the kinds of help for which a lead can name someone who need not be a member. See package match.
+var NamedKinds = []core.OfferKind{core.OfferBuddy, core.OfferMentor}
+
+// awaitHelpers marks a guest who has a newly named helper, so that Home need not decrypt every guest to find them.
+func awaitHelpers(p *core.Personal, was core.Personal, guest core.ID, org string) []core.Draft {
+	if (p.Buddy == "" || p.Buddy == was.Buddy) && (p.Mentor == "" || p.Mentor == was.Mentor) {
+		return nil
+	}
+	return []core.Draft{{Fact: &core.HostAwaited{Org: org, Guest: guest}}}
 }

@@ -11,8 +11,8 @@ import (
 	"settle.example/settle/marketplace/guests"
 )
 
-// GuestFieldLabels names the sealed fields about a newcomer.
-var GuestFieldLabels = map[core.Field]string{
+// FieldLabels names the sealed fields about a newcomer.
+var FieldLabels = map[core.Field]string{
 	core.FieldGivenName: "Given name", core.FieldFamilyName: "Family name", core.FieldName: "Name", core.FieldPhone: "Phone or other contact", core.FieldEmail: "Email",
 	core.FieldFlight: "Flight", core.FieldTerminal: "Terminal", core.FieldNote: "Note", core.FieldReference: "Reference", core.FieldNeeds: "Needs",
 	core.FieldLanguages: "Languages", core.FieldRoute: "Route", core.FieldPermission: "Permission to stay in the UK", core.FieldContactBy: "How to get in touch",
@@ -25,9 +25,9 @@ var GuestFieldLabels = map[core.Field]string{
 	core.FieldBuddy: "Named as your buddy", core.FieldBuddyPhone: "Buddy’s number", core.FieldMentor: "Named as your mentor", core.FieldMentorPhone: "Mentor’s number",
 }
 
-// Describe returns a sealed field about a newcomer as they would read it. The text is empty for a field that is about
+// DescribeField returns a sealed field about a newcomer as they would read it. The text is empty for a field that is about
 // somebody else or is only technical.
-func Describe(f core.Field, value string) (label, text string) {
+func DescribeField(f core.Field, value string) (label, text string) {
 	text = strings.TrimSpace(value)
 	switch f {
 	case core.FieldVolunteerPhone, core.FieldLetterKind, core.FieldLetterAbout, fieldMessageHost, core.FieldSentTo:
@@ -57,7 +57,7 @@ func Describe(f core.Field, value string) (label, text string) {
 		text = describeTick(text)
 	default:
 	}
-	return cmp.Or(GuestFieldLabels[f], "Other detail"), text
+	return cmp.Or(FieldLabels[f], "Other detail"), text
 }
 
 func describeTick(sealed string) string {

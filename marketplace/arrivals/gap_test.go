@@ -18,12 +18,12 @@ import (
 
 // lands moves the landing by some hours.
 func lands(p *fixture.Planned, hours int, edit ...func(*core.ArrivalFacts)) {
-	f := p.Arrival(p.ArrivalInner).Facts
+	f := p.Arrival(p.ArrivalID).Facts
 	f.At += core.Instant(hours * 3600)
 	for _, e := range edit {
 		e(&f)
 	}
-	p.Lead.Do(arrivals.ChangeArrival{Arrival: p.ArrivalInner, Facts: f})
+	p.Lead.Do(arrivals.ChangeArrival{Arrival: p.ArrivalID, Facts: f})
 }
 
 func TestAPlanThatNoLongerHolds(t *testing.T) {
@@ -37,13 +37,13 @@ func TestAPlanThatNoLongerHolds(t *testing.T) {
 		"all is well": {happens: func(*fixture.Planned) {}},
 		"the host cancels": {
 			func(p *fixture.Planned) {
-				p.Host.Do(bookings.CancelBooking{Booking: p.BookingInner, Reason: core.ReasonHostUnwell})
+				p.Host.Do(bookings.CancelBooking{Booking: p.BookingID, Reason: core.ReasonHostUnwell})
 			}, core.GapBed, command.CauseCancelled, whole,
 		},
 		"the host cancels, and no number of nights is recorded": {
 			func(p *fixture.Planned) {
 				lands(p, 0, func(f *core.ArrivalFacts) { f.Nights = 0 })
-				p.Host.Do(bookings.CancelBooking{Booking: p.BookingInner, Reason: core.ReasonHostUnwell})
+				p.Host.Do(bookings.CancelBooking{Booking: p.BookingID, Reason: core.ReasonHostUnwell})
 			}, core.GapBed, command.CauseCancelled, whole,
 		},
 		"the room is suspended": {
@@ -86,34 +86,34 @@ func TestAPlanThatNoLongerHolds(t *testing.T) {
 			p.Founder.Do(members.ChangeRoles{Person: p.Driver.Person, Org: "RXX"})
 		}, kind: core.GapPickup, cause: command.CauseGone},
 		"the driver cannot come": {happens: func(p *fixture.Planned) {
-			p.Driver.Do(volunteers.TakeBackPairing{Pairing: p.PairingInner})
+			p.Driver.Do(volunteers.TakeBackPairing{Pairing: p.PairingID})
 		}, kind: core.GapPickup, cause: command.CauseCancelled},
 		"the guest has to leave after three nights": {
 			func(p *fixture.Planned) {
 				p.AdvanceTo(p.Dates.From + 1)
-				p.Host.Do(bookings.MarkArrived{Booking: p.BookingInner, On: p.Dates.From})
-				p.Driver.Do(volunteers.FinishPairing{Pairing: p.PairingInner, To: core.PairingDone})
+				p.Host.Do(bookings.MarkArrived{Booking: p.BookingID, On: p.Dates.From})
+				p.Driver.Do(volunteers.FinishPairing{Pairing: p.PairingID, To: core.PairingDone})
 				p.AdvanceTo(p.Dates.From + 3)
-				p.Host.Do(bookings.MarkLeft{Booking: p.BookingInner, Reason: core.ReasonHostUnwell})
+				p.Host.Do(bookings.MarkLeft{Booking: p.BookingID, Reason: core.ReasonHostUnwell})
 			}, core.GapBed, command.CauseLeft,
 			func(p *fixture.Planned) core.Range { return core.Range{From: p.Dates.From + 3, To: p.Dates.To} },
 		},
 		"the guest finds a home of their own": {happens: func(p *fixture.Planned) {
 			p.AdvanceTo(p.Dates.From + 1)
-			p.Host.Do(bookings.MarkArrived{Booking: p.BookingInner, On: p.Dates.From})
-			p.Driver.Do(volunteers.FinishPairing{Pairing: p.PairingInner, To: core.PairingDone})
+			p.Host.Do(bookings.MarkArrived{Booking: p.BookingID, On: p.Dates.From})
+			p.Driver.Do(volunteers.FinishPairing{Pairing: p.PairingID, To: core.PairingDone})
 			p.AdvanceTo(p.Dates.From + 3)
-			p.Host.Do(bookings.MarkLeft{Booking: p.BookingInner, Reason: core.ReasonFoundOwnHome})
+			p.Host.Do(bookings.MarkLeft{Booking: p.BookingID, Reason: core.ReasonFoundOwnHome})
 		}},
 		"the guest does not come": {
 			func(p *fixture.Planned) {
 				p.AdvanceTo(p.Dates.From + 1)
-				p.Host.Do(bookings.MarkNoShow{Booking: p.BookingInner})
+				p.Host.Do(bookings.MarkNoShow{Booking: p.BookingID})
 			}, core.GapBed, command.CauseNotCome, whole,
 		},
 		"they will not come": {
 			func(p *fixture.Planned) {
-				p.Lead.Do(arrivals.CloseArrival{Arrival: p.ArrivalInner, Reason: core.ReasonArrivalCancelled})
+				p.Lead.Do(arrivals.CloseArrival{Arrival: p.ArrivalID, Reason: core.ReasonArrivalCancelled})
 			}, core.GapClosed, command.CauseNone, whole,
 		},
 	} {
@@ -121,7 +121,7 @@ func TestAPlanThatNoLongerHolds(t *testing.T) {
 			p := fixture.NewPlanned(t)
 			test.happens(p)
 			var shown []command.Gap
-			for _, g := range p.Gaps(p.ArrivalInner) {
+			for _, g := range p.Gaps(p.ArrivalID) {
 				if g.Shows.Has(p.Instant()) || g.Cause == command.CauseNone && g.Kind == core.GapBed {
 					shown = append(shown, g)
 				}
@@ -142,7 +142,7 @@ func TestAPlanThatNoLongerHolds(t *testing.T) {
 func TestAGapKnowsWhenItIsThere(t *testing.T) {
 	p := fixture.NewPlanned(t)
 	other := p.Lead.Arrival(func(c *arrivals.RecordArrival) {
-		c.Facts.At, c.Facts.Nights, c.Facts.Airport = p.Arrival(p.ArrivalInner).Facts.At, 7, ""
+		c.Facts.At, c.Facts.Nights, c.Facts.Airport = p.Arrival(p.ArrivalID).Facts.At, 7, ""
 	})
 	request := p.Lead.Request(p.Host.Room(), other, core.Range{From: p.Dates.From, To: p.Dates.From + 7})
 	p.Host.Do(bookings.AcceptBooking{Booking: request})

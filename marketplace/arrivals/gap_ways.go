@@ -10,16 +10,16 @@ import (
 	"settle.example/settle/marketplace/volunteers"
 )
 
-// Ways returns the commands with which the user can close a gap, the best first. It omits those that would be refused.
-func Ways(v command.View, g *command.Gap, arrival core.ID) []command.Way {
+// GapWays returns the commands with which the user can close a gap, the best first. It omits those that would be refused.
+func GapWays(v command.View, g *command.Gap, arrival core.ID) []command.Way {
 	a, err := v.Arrival(arrival)
 	if err != nil {
 		return nil
 	}
-	return slices.DeleteFunc(candidates(v, g, a), func(w command.Way) bool { return !w.Passes(v) })
+	return slices.DeleteFunc(possibleWays(v, g, a), func(w command.Way) bool { return !w.Passes(v) })
 }
 
-func candidates(v command.View, g *command.Gap, a *core.Arrival) []command.Way {
+func possibleWays(v command.View, g *command.Gap, a *core.Arrival) []command.Way {
 	if from, to := bookings.PlannedMove(v, g, a.ID); to != nil {
 		return bookings.WaysToMove(v, from, to)
 	}
@@ -50,7 +50,7 @@ func candidates(v command.View, g *command.Gap, a *core.Arrival) []command.Way {
 		}
 		return append(giveBack(core.ReasonAlreadyPlaced), keepBooking(g, a)...)
 	case core.GapMisfit:
-		return bookings.MisfitWays(v, g, a)
+		return misfitWays(v, g, a)
 	case core.GapCountedTwice:
 		return []command.Way{{Label: "Mark as left on " + g.Nights.From.Long(), Do: bookings.MarkLeft{Booking: g.About, On: g.Nights.From}}}
 	case core.GapAstray:
@@ -58,7 +58,7 @@ func candidates(v command.View, g *command.Gap, a *core.Arrival) []command.Way {
 		if _, b, err := bookings.BookingOf(v, g.About); err == nil && b.State == core.StateArrived {
 			return []command.Way{bookings.CorrectionWay(b.ID), arranged}
 		}
-		return append(append(proposal(v, g, a), giveBack(core.ReasonPlansChanged)...), arranged)
+		return append(append(proposalWays(v, g, a), giveBack(core.ReasonPlansChanged)...), arranged)
 	case core.GapPickup:
 		ways := []command.Way{{Label: "Ask a volunteer", Do: volunteers.AskVolunteer{Arrival: a.ID, Wanted: core.OfferPickup}, Open: true}, arranged}
 		if (g.Cause == command.CauseMoved || g.Cause == command.CauseGone) && g.About.IsZero() { // a taxi or a colleague
@@ -72,7 +72,7 @@ func candidates(v command.View, g *command.Gap, a *core.Arrival) []command.Way {
 		return ways
 	}
 	sought := command.Gap{Nights: g.ToBook(&a.Facts)}
-	ways := []command.Way{bookings.FindRoom("Find a room", []core.ID{a.ID}, sought.Ahead(core.DateOf(v.Now()))), arranged}
+	ways := []command.Way{bookings.FindRoomWay("Find a room", []core.ID{a.ID}, sought.Ahead(core.DateOf(v.Now()))), arranged}
 	switch g.Cause {
 	case command.CauseNotCome:
 		return []command.Way{
@@ -81,18 +81,18 @@ func candidates(v command.View, g *command.Gap, a *core.Arrival) []command.Way {
 			arranged,
 		}
 	case command.CauseStaying:
-		if r, b, err := bookings.BookingOf(v, g.About); err == nil && bookings.BookingDispute(b) == nil {
+		if r, b, err := bookings.BookingOf(v, g.About); err == nil && bookings.DisputeOf(b) == nil {
 			on := bookings.RequestBooking{Room: r.ID, Arrivals: b.Guests(), Dates: core.Range{core.DateOf(v.Now()), b.Dates.To}}
 			return append([]command.Way{{Label: "Request longer stay", Do: on}}, ways...)
 		}
 	case command.CauseMoved:
-		return append(proposal(v, g, a), ways...)
+		return append(proposalWays(v, g, a), ways...)
 	}
 	return ways
 }
 
-// proposal suggests moving the gap's booking to the landing: the whole stay or, if that fails, only its start.
-func proposal(v command.View, g *command.Gap, a *core.Arrival) []command.Way {
+// proposalWays suggests moving the gap's booking to the landing: the whole stay or, if that fails, only its start.
+func proposalWays(v command.View, g *command.Gap, a *core.Arrival) []command.Way {
 	r, b, err := bookings.BookingOf(v, g.About)
 	if err != nil || b.AwaitsCalendar() || !bookings.LandTogether(v, b, a) {
 		return nil
@@ -147,7 +147,7 @@ func keepBooking(g *command.Gap, a *core.Arrival) []command.Way {
 		return []command.Way{{Label: "Keep the driver", Do: Unarrange{Arrival: a.ID, Gap: core.GapPickup}}}
 	}
 	for _, x := range a.Arranged {
-		if guests.Replaces(x, g.Nights) {
+		if guests.ReplacesBed(x, g.Nights) {
 			return []command.Way{{Label: "Keep the booking", Do: Unarrange{Arrival: a.ID, Gap: core.GapBed, Said: x.Said}}}
 		}
 	}
@@ -183,4 +183,44 @@ func sharedWays(v command.View, g *command.Gap, a *core.Arrival) []command.Way {
 		return []command.Way{{Label: "Keep these dates", Do: Arrange{Arrival: a.ID, Gap: core.GapAstray}}, remove}
 	}
 	return nil
+}
+
+func misfitWays(v command.View, g *command.Gap, a *core.Arrival) []command.Way {
+	if _, b, err := bookings.BookingOf(v, g.About); err == nil {
+		another := bookings.RequestBooking{Arrivals: b.Guests(), Dates: g.Ahead(core.DateOf(v.Now())), Instead: b.ID}
+		ways := []command.Way{{Label: "Find another room", Do: another, Open: true}, {Label: "Keep this room", Do: bookings.KeepRoom{Booking: b.ID}}}
+		switch {
+		case b.State == core.StateRequested:
+			return []command.Way{{Label: "Withdraw request", Do: bookings.WithdrawBooking{Booking: b.ID}}}
+		case g.Cause == command.CauseLeaving:
+			dates := core.Range{b.Dates.From, max(a.ElsewhereFrom(), core.DateOf(v.Now()))}
+			shorten := bookings.ProposeChange{Booking: b.ID, Side: core.SideGuest, Dates: dates}
+			ways[0] = command.Way{Label: "Propose the leaving date", Do: shorten, Replaces: b.Dates}
+		case g.Cause == command.CauseChanged && bookings.OverwrittenChange(b) != nil:
+			again := bookings.ProposeChange{Booking: b.ID, Side: core.SideGuest, Dates: bookings.OverwrittenChange(b).Facts.Dates}
+			ways = slices.Insert(ways, 0, command.Way{Label: "Propose new dates", Do: again, Replaces: b.Dates})
+		case g.Cause.RulesOut() && b.ArrivedOn.IsZero():
+			cancel := bookings.CancelBooking{Booking: b.ID, Side: core.SideGuest, Reason: core.ReasonPlansChanged}
+			return []command.Way{bookings.FindRoomWay("Find another room", b.Guests(), another.Dates), ways[1], {Label: "Cancel booking", Do: cancel}}
+		}
+		return ways
+	}
+	o, _, err := volunteers.PairingOf(v, g.About)
+	if err != nil {
+		return nil
+	}
+	another := command.Way{Label: "Find another volunteer", Do: volunteers.AskVolunteer{Arrival: a.ID, Wanted: o.Facts.Kind}, Open: true}
+	cancel := command.Way{Label: "Cancel this help", Do: volunteers.TakeBackPairing{Pairing: g.About, Reason: core.ReasonPlansChanged}}
+	keep := command.Way{Label: "Keep this volunteer", Do: volunteers.KeepVolunteer{Pairing: g.About}}
+	switch {
+	case g.Cause == command.CauseRedirected:
+		return []command.Way{{Label: "Mark as told", Do: volunteers.KeepVolunteer{Pairing: g.About, Told: true}}}
+	case g.Cause == command.CauseDeclined:
+		return []command.Way{another}
+	case g.Cause == command.CauseTooSmall:
+		return []command.Way{{Label: "Ask the driver again", Do: volunteers.AskVolunteer{Arrival: a.ID, Instead: g.About}}, cancel}
+	case g.Cause == command.CauseAway && v.System().ActsFor(v.Actor(), o.Facts.Org, core.DateOf(v.Now())):
+		return []command.Way{{Label: "Ask someone else", Do: volunteers.StopHelping{Pairing: g.About}}, keep}
+	}
+	return []command.Way{cancel, another, keep}
 }

@@ -5,10 +5,10 @@ import (
 	"math"
 	"slices"
 
-	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/guests"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 // GuestPlan is where one guest sleeps each night and who helps them, as far as one reader may know. Every page reads it.
@@ -135,7 +135,7 @@ func (p *GuestPlan) agreedRuns() (all []Run) {
 				nights.To = min(nights.To, home)
 			}
 			if b.ArrivedOn.IsZero() {
-				nights = core.Some(nights.Clip(core.Range{guests.NightOf(p.arrival.Facts.At), core.MaxDate}))
+				nights = core.RangeOrZero(nights.Clip(core.Range{guests.NightOf(p.arrival.Facts.At), core.MaxDate}))
 			}
 			all = addRun(all, Run{Nights: nights, Why: command.CauseUnavailable})
 		}
@@ -146,7 +146,7 @@ func (p *GuestPlan) agreedRuns() (all []Run) {
 	return joinRuns(all)
 }
 
-func (p *GuestPlan) need() guests.Need { return needOf(p.arrival, p.plannedBeds()) }
+func (p *GuestPlan) need() guests.BedNeed { return needOf(p.arrival, p.plannedBeds()) }
 
 func (p *GuestPlan) plannedBeds() (all []command.PlannedBed) {
 	for _, b := range p.beds {
@@ -410,10 +410,10 @@ func (p *GuestPlan) Misdirected(v command.View) (all []command.Gap, _ error) {
 		if given == nil || actual != nil && actual.Room == given.Room {
 			continue
 		}
-		if told, err := bookings.WasRedirected(v, h.Pairing, given.Accepted); err != nil {
+		if told, err := volunteers.WasRedirected(v, h.Pairing, given.Accepted); err != nil {
 			return nil, err
 		} else if !told {
-			all = append(all, guests.Misfit(command.CauseRedirected, h.Pairing, core.Range{}, core.LandedBy(h.At)))
+			all = append(all, guests.MisfitGap(command.CauseRedirected, h.Pairing, core.Range{}, core.LandedBy(h.At)))
 		}
 	}
 	return all, nil
@@ -422,7 +422,7 @@ func (p *GuestPlan) Misdirected(v command.View) (all []command.Gap, _ error) {
 // GapsOf returns what is missing or wrong in an arrival's plan. It is pure and does not use the current time: each gap
 // carries the interval in which it exists.
 func GapsOf(a *core.Arrival, beds []command.PlannedBed, pickups []core.PlannedPickup) []command.Gap {
-	p := guests.Plan{Arrival: a, Beds: beds, Pickups: pickups, Need: needOf(a, beds)}
+	p := guests.Plan{Arrival: a, Beds: beds, Pickups: pickups, BedNeed: needOf(a, beds)}
 	var all []command.Gap
 	for _, s := range p.Spans() {
 		found := p.During(s)

@@ -62,7 +62,7 @@ func runName(r Run) string {
 }
 
 func TestAPlanAccountsForEachNight(t *testing.T) {
-	unapproved := []command.Gap{guests.Misfit(command.CauseUnapproved, core.ID{'A'}, planNights(0, 10), command.EndOfTime)}
+	unapproved := []command.Gap{guests.MisfitGap(command.CauseUnapproved, core.ID{'A'}, planNights(0, 10), command.EndOfTime)}
 	staying := func(in *JourneyInput) { in.Beds[0], in.Now = planBed('A', core.StateArrived, 0, 10), planOn(4).Now }
 	for name, c := range map[string]struct {
 		change func(*JourneyInput)

@@ -3,9 +3,7 @@ package arrivals
 import (
 	"slices"
 	"strings"
-	"sync"
 
-	"settle.example/settle/assets"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
@@ -63,51 +61,20 @@ func (s JourneyStep) Check() error {
 	switch {
 	case !core.StepKeyForm.MatchString(s.Key) || slices.Contains(JourneyDays, s.Key):
 		return core.Errorf(core.Invalid, "%q cannot be used as a step’s key. Choose another key, using only lower-case letters, "+
-			"numbers and underscores (_).", core.Clip(s.Key)).On("key")
+			"numbers and underscores (_).", core.Excerpt(s.Key)).On("key")
 	case !slices.Contains(Phases, s.Phase):
-		return core.Errorf(core.Invalid, "%q is not a valid phase. Use “before”, “first week”, “first months” or “to six months”.", core.Clip(string(s.Phase))).On("phase")
+		return core.Errorf(core.Invalid, "%q is not a valid phase. Use “before”, “first week”, “first months” or “to six months”.", core.Excerpt(string(s.Phase))).On("phase")
 	case !slices.Contains(StepOwners, s.Who):
 		return core.Errorf(core.Invalid, "Choose who is responsible for the step: %s.", strings.Join(StepOwners, ", ")).On("who")
 	case s.If != "" && !slices.Contains(StepConditions, s.If):
-		return core.Errorf(core.Invalid, "%q is not a valid condition. Leave it empty, or use one of these: %s.", core.Clip(s.If), strings.Join(StepConditions, ", ")).On("if")
+		return core.Errorf(core.Invalid, "%q is not a valid condition. Leave it empty, or use one of these: %s.", core.Excerpt(s.If), strings.Join(StepConditions, ", ")).On("if")
 	case s.From == s.Key || !slices.Contains(StepAnchors, s.From) && !core.StepKeyForm.MatchString(s.From):
 		return core.Errorf(core.Invalid, "Base the due date on another step, or on one of these: %s.", strings.Join(StepAnchors, ", ")).On("from")
 	case s.Days < -guests.JourneyLasts || s.Days > guests.JourneyLasts:
 		return core.Errorf(core.Invalid, "A step must be due no more than %d days before or after the date it is based on.", guests.JourneyLasts).On("days")
 	}
-	_, err := command.Needed("step", s.Title, core.MaxLine)
+	_, err := command.TidyRequired("step", s.Title, core.MaxLine)
 	return err
-}
-
-// Template is the steps from which plans are worked out.
-type Template []JourneyStep
-
-// BuiltinTemplate returns the steps that come with Settle, those that are off included.
-func BuiltinTemplate() Template { return slices.Clone(builtinSteps()) }
-
-var builtinSteps = sync.OnceValue(func() (t Template) {
-	for _, s := range assets.JourneySteps() {
-		t = append(t, JourneyStep{
-			Key: s.Key, Title: s.Title, Phase: core.Phase(s.Phase), Who: s.Who, Groups: s.Groups, If: s.If, From: s.From, Days: s.Days,
-			Floor: s.InTemplate == "floor", Off: s.InTemplate == "off", Private: s.Private, Helper: s.Helper, Why: s.Why,
-		})
-	}
-	return t
-})
-
-// TopicVisa is the pack text in which a trust promises that speaking up will not affect a visa.
-const TopicVisa = "visa"
-
-// WithVisaPromise returns the steps of a trust that has made that promise. It leaves a title that the trust wrote.
-func (t Template) WithVisaPromise() Template {
-	step := t.Step("guardian_met")
-	if step.Title != builtinSteps().Step("guardian_met").Title {
-		return t
-	}
-	step.Title += ", and explain your trust’s promise about their visa"
-	t = slices.Clone(t)
-	t.Put(step)
-	return t
 }
 
 // StepStatus is the state of a step in one person's plan.
@@ -252,7 +219,7 @@ type Journey struct {
 	packEdited bool       // see [planner.editsSince]
 	renamed    core.Clock // see [planner.noteName]
 	told       core.Told
-	guests.Need
+	guests.BedNeed
 	asked     []core.Range // nights for which a host has yet to answer
 	reachable [core.TeamRoles]core.ID
 	beds      []JourneyBed

@@ -17,7 +17,7 @@ func randomJourney(r *rand.Rand, day core.Date) (in JourneyInput, sets []command
 	lands := day + core.Date(r.IntN(400)-250)
 	a := &core.Arrival{Last: core.Ref{Device: core.DeviceID{1}, Seq: 1}, Journey: core.JourneyLog{Recorded: min(day, lands-core.Date(r.IntN(90)))}}
 	fields := map[core.Field]string{core.FieldGivenName: "Ada"}
-	a.Facts = guests.Seal(core.ArrivalFacts{
+	a.Facts = guests.SealSensitive(core.ArrivalFacts{
 		Org: "RXX", At: core.LondonTime(lands, 9*time.Hour), Nights: 28, Airport: pick("LHR", "LHR", ""),
 		Group: pick("nurse", "doctor", core.GroupRefugee), Route: core.Route(r.IntN(6)), Needs: core.Needs(r.Uint32()) & (core.NeedChildren | core.NeedParking),
 	}, fields, core.ArrivalFacts{}, nil)
@@ -36,7 +36,7 @@ func randomJourney(r *rand.Rand, day core.Date) (in JourneyInput, sets []command
 	}
 	for range r.IntN(2) * r.IntN(12) {
 		tick := core.StepTicked{Step: pick(step().Key, pick(JourneyDays...)), State: core.StepState(r.IntN(4)), On: lands + core.Date(r.IntN(60))}
-		a.Journey.Begun, a.Journey.Ticks = a.Journey.Recorded, append(a.Journey.Ticks, core.Signed[core.StepTicked]{Fact: tick})
+		a.Journey.Begun, a.Journey.Ticks = a.Journey.Recorded, append(a.Journey.Ticks, core.Authored[core.StepTicked]{Fact: tick})
 	}
 	if r.IntN(2) == 0 {
 		in.Beds = []JourneyBed{{PlannedBed: command.PlannedBed{Booking: core.ID{1}, State: core.StateConfirmed, Dates: a.Facts.Wanted()}}}

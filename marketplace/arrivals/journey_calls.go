@@ -126,13 +126,13 @@ func (p *planner) isRecent(step string, due core.Date) bool {
 }
 
 // isSinceLanding goes by when a tick was recorded if it is for the day of the landing, because a tick has no time.
-func (p *planner) isSinceLanding(t *core.Signed[core.StepTicked]) bool {
+func (p *planner) isSinceLanding(t *core.Authored[core.StepTicked]) bool {
 	return t.Fact.On > p.landing || t.Fact.On == p.landing && (p.isHistory || t.Clock.Instant() >= core.LandsFrom(p.Lands))
 }
 
 // isForEarlierLanding reports whether the first call was made before the landing moved to a later time, or before a
 // landing that is now due. Neither shows that the guest has arrived.
-func (p *planner) isForEarlierLanding(t *core.Signed[core.StepTicked]) bool {
+func (p *planner) isForEarlierLanding(t *core.Authored[core.StepTicked]) bool {
 	if t.Fact.Step != firstCall || t.Fact.State != core.StepDone || !p.Followed || p.isSinceLanding(t) {
 		return false
 	}

@@ -3,7 +3,6 @@ package arrivals
 import (
 	"cmp"
 	"fmt"
-	"maps"
 	"slices"
 	"strings"
 
@@ -11,7 +10,7 @@ import (
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/guests"
-	"settle.example/settle/marketplace/volunteers"
+	"settle.example/settle/marketplace/members"
 )
 
 // lookedAfter returns the arrival for its leads, a coordinator and its pastoral person.
@@ -89,7 +88,7 @@ func (c NameTeam) Decide(v command.View) ([]core.Draft, error) {
 		return nil, core.Errorf(core.Invalid, "Choose a role: recruitment lead, pastoral support, manager or supervisor.")
 	case member && (sys.Persons[c.Person] == nil || sys.HasLeft(c.Person, 0)):
 		return nil, core.Errorf(core.Invalid, "This person no longer uses Settle. Choose someone else.").On(c.Role.String())
-	case c.Role == core.TeamLead && next.Named && !volunteers.CanLead(sys, c.Person, a.Facts.Org, core.DateOf(v.Now())):
+	case c.Role == core.TeamLead && next.Named && !members.CanLead(sys, c.Person, a.Facts.Org, core.DateOf(v.Now())):
 		return nil, core.Errorf(core.Invalid, "Choose a coordinator, or a recruitment lead who works for %s.", command.OrgLabel(a.Facts.Org)).On("lead")
 	case !next.Named && next.Contact != "":
 		return nil, core.Errorf(core.Invalid, "Enter the person’s name as well as their contact details.").On(c.Role.String())
@@ -160,19 +159,19 @@ func (c RecordAnswers) Decide(v command.View) ([]core.Draft, error) {
 
 // tidyHelp puts kinds of help in their order, each once.
 func tidyHelp(text string) (string, error) {
-	bits, bad := core.BitsOf(text, HelpKinds)
+	bits, bad := core.ParseBits(text, HelpKinds)
 	if bad != "" {
-		return "", core.Errorf(core.Invalid, "There is no type of help called %q. Use one or more of these: %s.", core.Clip(bad), strings.Join(HelpKinds, ", ")).On("help")
+		return "", core.Errorf(core.Invalid, "There is no type of help called %q. Use one or more of these: %s.", core.Excerpt(bad), strings.Join(HelpKinds, ", ")).On("help")
 	}
 	return strings.Join(core.BitNames(bits, HelpKinds), ","), nil
 }
 
 func tidyMatchWishes(text string) (string, error) {
 	wishes := []string{guests.MatchByLanguage, guests.MatchByOrigin}
-	bits, bad := core.BitsOf(text, wishes)
+	bits, bad := core.ParseBits(text, wishes)
 	if bad != "" {
 		return "", core.Errorf(core.Invalid, "You cannot use %q to match volunteers. Enter “language”, “abroad” or both, separated "+
-			"by a comma.", core.Clip(bad)).On("match")
+			"by a comma.", core.Excerpt(bad)).On("match")
 	}
 	return strings.Join(core.BitNames(bits, wishes), ","), nil
 }
@@ -199,7 +198,7 @@ func (j *Journey) Tick(key string, state core.StepState, on core.Date) TickStep 
 		c.Private = s.Private
 	}
 	if state == core.StepDone && !c.Private {
-		c.Told, c.Again = by(j.told, key), key == core.StepPack && j.packEdited || key == firstCall && j.callsAgain
+		c.Told, c.Again = toldBy(j.told, key), key == core.StepPack && j.packEdited || key == firstCall && j.callsAgain
 	}
 	if state == core.StepDone && key == core.StepPack {
 		c.Edition, c.Payer, c.Bills = j.edition(), j.lastPayerChange().Payer, strings.Join(j.bills(), " ")
@@ -240,7 +239,7 @@ func (c TickStep) Decide(v command.View) ([]core.Draft, error) {
 	if err != nil {
 		return nil, err
 	}
-	if was := CountingTick(ticks[c.Step], c.Told).Fact; covers(&was, fact) && !c.Again &&
+	if was := CountingTick(ticks[c.Step], c.Told).Fact; tickCovers(&was, fact) && !c.Again &&
 		(c.Step != core.DayHeard || len(a.Journey.Unanswered(ticks)) == 0) {
 		return arranged, nil
 	}
@@ -249,7 +248,7 @@ func (c TickStep) Decide(v command.View) ([]core.Draft, error) {
 	}
 	var fields map[core.Field]string
 	if c.Private || day && c.Step != core.DayStart || slices.ContainsFunc(builtinSteps(), func(s JourneyStep) bool { return s.Key == c.Step && s.Private }) {
-		fields = sealed(fact)
+		fields = tickFields(fact)
 		fact = &core.StepTicked{Arrival: a.ID, Undoes: fact.Undoes}
 	}
 	drafts, err := SealAnew(v, a, fact, fields)
@@ -265,13 +264,13 @@ func (c TickStep) Decide(v command.View) ([]core.Draft, error) {
 	return append(drafts, arranged...), err
 }
 
-// sealed returns the fields of a private tick. They are padded, because the length would reveal the step.
-func sealed(f *core.StepTicked) map[core.Field]string {
+// tickFields returns the fields of a private tick. They are padded, because the length would reveal the step.
+func tickFields(f *core.StepTicked) map[core.Field]string {
 	return map[core.Field]string{core.FieldTick: fmt.Sprintf("%-48s %d %d", f.Step, f.State, f.On)}
 }
 
-// covers reports whether next adds nothing. Of two days on which a step was done the earlier counts.
-func covers(f *core.StepTicked, next *core.StepTicked) bool {
+// tickCovers reports whether next adds nothing. Of two days on which a step was done the earlier counts.
+func tickCovers(f *core.StepTicked, next *core.StepTicked) bool {
 	return f.State == next.State && f.Told == next.Told && (f.On == next.On || f.On < next.On && f.State != core.StepPlanned)
 }
 
@@ -285,7 +284,7 @@ func (c TickStep) arrange(v command.View, a *core.Arrival) ([]core.Draft, error)
 		return Unarrange{Arrival: a.ID, Gap: gap}.Decide(v)
 	case gap == core.GapBed:
 		if booked, err := v.BookedElsewhere(a.ID, a.Facts.Wanted(), core.ID{}); err != nil || !booked.IsZero() {
-			return nil, cmp.Or(err, error(command.Instead(v, core.Errorf(core.Invalid, "This person already has a booking, so Settle will mark this "+
+			return nil, cmp.Or(err, error(command.SuggestInstead(v, core.Errorf(core.Invalid, "This person already has a booking, so Settle will mark this "+
 				"step as done automatically."), command.Way{Label: "Confirm booking", Do: bookings.ConfirmBooking{Booking: booked}})))
 		}
 	}
@@ -327,107 +326,4 @@ func (c PlanNextHome) Decide(v command.View) ([]core.Draft, error) {
 	// The fold drops the beds that look like the old home. Those with an address are real.
 	kept, err := sealAddresses(v, a, a.Facts.Org, a.StandsForHome)
 	return append(drafts, kept...), err
-}
-
-// PassOnJourney seals answers and private steps for the leads of the trust to which a newcomer has moved. It is no duty,
-// because the newcomer has to agree.
-type PassOnJourney struct{ Arrival core.ID }
-
-// Decide implements [command.Command].
-func (c PassOnJourney) Decide(v command.View) ([]core.Draft, error) {
-	a, err := v.Arrival(c.Arrival)
-	if err == nil && !a.WasLedBy(v.System(), v.Actor(), core.DateOf(v.Now())) {
-		a, err = lookedAfter(v, c.Arrival)
-	}
-	if err != nil {
-		return nil, err
-	}
-	return passOn(a, v.System(), core.DateOf(v.Now()), v.Opened)
-}
-
-func passOn(a *core.Arrival, sys *core.System, on core.Date, open core.Opener) ([]core.Draft, error) {
-	leads := core.CopyReader{Org: a.Facts.Org}
-	return copiesFor(a, sys, open, leads, a.Journey.Uncopied(leads, 0), func(core.Ref) ([]core.ID, error) {
-		if readers := CopyReaders(a, sys, on, nil); len(readers) > 0 {
-			return readers, nil
-		}
-		return confidants(a, sys, on), nil // the trust has nobody else who could share them later
-	})
-}
-
-func copiesFor(a *core.Arrival, sys *core.System, open core.Opener, to core.CopyReader, of []core.Origin, readers readerChoice) (drafts []core.Draft, err error) {
-	for _, o := range of {
-		fields, err := a.Journey.Read(open, o.Ref)
-		if err != nil {
-			return nil, err
-		}
-		// Reopening a record must not pass on why they left.
-		if len(fields) == 0 || !to.Person.IsZero() && fields[core.FieldLeavingReason] != "" {
-			continue
-		}
-		people, err := readers(o.Ref)
-		if err != nil {
-			return nil, err
-		}
-		copied := &core.JourneyCopied{Arrival: a.ID, Of: o.Ref, For: to}
-		drafts = append(drafts, JourneyDraftFor(a, sys, copied, fields, func() []core.ID { return people }))
-	}
-	return drafts, nil
-}
-
-// renewAfter is by how many days a stay is put off before its journey is sealed again, with a later deletion date.
-const renewAfter = core.MinRetention / 2
-
-// CopiesDue seals a journey again when the stay was put off. It also seals name, contacts, answers and private steps for a
-// pastoral person who is not among the arrival's leads, and confidences for a new lead.
-func CopiesDue(v command.View, a *core.Arrival) ([]core.Draft, error) {
-	if a.Erased {
-		return nil, nil
-	}
-	if due, err := confidencesDue(v, a); err != nil || len(due) > 0 {
-		return due, err
-	}
-	sys, today := v.System(), core.DateOf(v.Now())
-	if a.Closed || today > min(a.Facts.At.Date()+guests.JourneyLasts, a.Facts.KeptUntil(sys)) || !sys.ActsFor(v.Actor(), a.Facts.Org, today) {
-		return nil, nil
-	}
-	to, ends := core.CopyReader{Org: a.Facts.Org}, a.Facts.Wanted().To-renewAfter
-	withheld := a.Journey.Uncopied(to, 0) // see PassOnJourney
-	owed := func() []core.Origin {
-		return slices.DeleteFunc(a.Journey.Uncopied(to, ends), func(o core.Origin) bool { return slices.Contains(withheld, o) })
-	}
-	due, err := copiesFor(a, sys, v.Opened, to, owed(), laterReaders(v, a))
-	p := sys.Persons[a.Pastoral()]
-	if err != nil || len(due) > 0 || !sys.Reachable(a.Pastoral()) || (core.Actor{Org: p.Org, Roles: p.Roles}).Speaks(a.Facts.Org) {
-		return due, err
-	}
-	to = readerOf(sys, p.ID)
-	if withheld, err = withheldFrom(v, a, p.ID); err != nil {
-		return nil, err
-	}
-	due, err = copiesFor(a, sys, v.Opened, to, owed(), laterReaders(v, a))
-	if err != nil || a.Journey.Copied(core.Ref{}, to, a.Changes, 0) {
-		return due, err
-	}
-	fields, err := a.Opened(v.Opened)
-	if _, named := fields[core.FieldGivenName]; named {
-		fields = maps.Clone(fields)
-		delete(fields, core.FieldNote)
-		delete(fields, core.FieldReference)
-		delete(fields, core.FieldVolunteerWish)
-		delete(fields, core.FieldWomensRoom)
-		due = append(due, journeyDraft(a, sys, today, &core.JourneyCopied{Arrival: a.ID, For: to, Changes: a.Changes}, fields))
-	}
-	return due, err
-}
-
-// readerOf returns a person as the reader of copies. They need new ones when it changes.
-func readerOf(s *core.System, person core.ID) core.CopyReader {
-	r := core.CopyReader{Person: person, Device: s.Replacement(person)}
-	for _, d := range s.Devices {
-		if d.Person == person {
-			r.Keys++
-		}
-	}
-	return r
 }

@@ -24,37 +24,6 @@ const (
 	silentDays       = 10 // the pastoral person, that nobody was
 )
 
-// Contact is how a newcomer and their buddy keep in touch.
-type Contact struct {
-	Pairing core.ID // zero without a buddy
-	Buddy   core.ID
-	Since   core.Date // the last contact, or the beginning
-	Tried   int       // failed attempts since then
-	Until   core.Date // the end of the twelve weeks
-	logged  core.Date
-}
-
-// ContactAfter counts from the landing or the buddy's yes, whichever is later.
-func (h *JourneyPairing) ContactAfter(landing core.Date) Contact {
-	begins := max(landing, h.Answered.Date())
-	return Contact{Pairing: h.Pairing, Buddy: h.Volunteer, Since: max(begins, h.Heard), Tried: h.Tried, Until: begins + volunteers.BuddyDays, logged: h.Logged}
-}
-
-// Silent reports whether nobody has heard from the newcomer for too long.
-func (c Contact) Silent(today core.Date) bool {
-	return today <= c.Until && (today >= c.Since+silentDays || c.Tried >= 2 && today >= c.Since)
-}
-
-// AsksBuddy reports whether the buddy is asked if they were in touch. They are not asked for three days after an attempt.
-func (c Contact) AsksBuddy(today core.Date) bool {
-	return today <= c.Until && today >= max(c.Since+buddyAsked, c.logged+leadHears)
-}
-
-// AsksToGoOn reports whether the twelve weeks have just ended, with no contact since.
-func (c Contact) AsksToGoOn(today core.Date) bool {
-	return today > c.Until && today <= c.Until+core.HandOverDays && c.logged <= c.Until
-}
-
 // Want names something that a newcomer lacks.
 type Want string
 
@@ -105,7 +74,7 @@ func (l Lack) countedAs() Want {
 		return wantHost
 	case l.requested:
 		return wantVolunteer
-	case l.Want == WantBed && l.Gap != nil && GapProvided(*l.Gap).State == ProvisionToCheck:
+	case l.Want == WantBed && l.Gap != nil && ProvidedFor(*l.Gap).State == ProvisionToCheck:
 		return WantTidying
 	}
 	return l.Want
@@ -247,11 +216,11 @@ func (j *Journey) Lacks(gaps []command.Gap, now core.Instant, within int) GapRow
 			continue
 		}
 		by := max(cmp.Or(g.Nights.From, landing), j.Today)
-		if by > horizon && g.Cause == command.CauseNone && want(g) != WantTidying {
+		if by > horizon && g.Cause == command.CauseNone && wantOf(g) != WantTidying {
 			continue
 		}
 		g, open := g.Unrequested(j.asked, j.Today)
-		l := Lack{Want: want(g), Label: core.LowerFirst(g.Words()), Gap: &g, By: by}
+		l := Lack{Want: wantOf(g), Label: core.LowerFirst(g.Words()), Gap: &g, By: by}
 		if !open {
 			l.Label, l.Gap, l.requested = l.Label+", waiting for host", nil, true
 		}
@@ -282,7 +251,7 @@ func (j *Journey) Lacks(gaps []command.Gap, now core.Instant, within int) GapRow
 	return row
 }
 
-func want(g command.Gap) Want {
+func wantOf(g command.Gap) Want {
 	switch g.Kind {
 	case core.GapBed:
 		return WantBed
@@ -381,7 +350,7 @@ func (j *Journey) StayLacks() (all []Lack) {
 		between := core.Range{max(j.StayEnds, j.Today), j.Home.From}
 		home.Label = "no bed for " + core.Count(between.Nights(), "night") + " before moving to their next home"
 		if j.Leads {
-			home.Way = bookings.FindRoom("Find a room", []core.ID{j.Arrival}, between)
+			home.Way = bookings.FindRoomWay("Find a room", []core.ID{j.Arrival}, between)
 		}
 	case due && j.Home.State == core.HomeLooking:
 		home.Label = "still looking for a home " + ends
@@ -461,7 +430,7 @@ func (j *Journey) WayTo(key string) command.Way {
 	case want == WantBed && len(j.beds) > 0:
 		return command.Way{Label: "Confirm booking", Do: bookings.ConfirmBooking{Booking: j.beds[0].Booking}}
 	case want == WantBed:
-		return bookings.FindRoom("Find a room", []core.ID{j.Arrival}, (&command.Gap{Nights: j.Wanted}).Ahead(j.Today))
+		return bookings.FindRoomWay("Find a room", []core.ID{j.Arrival}, (&command.Gap{Nights: j.Wanted}).Ahead(j.Today))
 	case want == WantBuddy:
 		return command.Way{Label: "Ask a volunteer", Do: volunteers.AskVolunteer{Arrival: j.Arrival, Wanted: core.OfferBuddy}, Open: true}
 	case want == WantPickup && j.Today <= j.Lands.Date():

@@ -88,8 +88,8 @@ func (p *planner) missedEdits() bool {
 	return sent != nil && !strings.HasSuffix(strings.Join(sent, " "), p.edition())
 }
 
-// by returns the part that a step passes on.
-func by(t core.Told, step string) core.Told {
+// toldBy returns the part that a step passes on.
+func toldBy(t core.Told, step string) core.Told {
 	switch step {
 	case "pack_sent":
 		return t
@@ -101,8 +101,8 @@ func by(t core.Told, step string) core.Told {
 	return core.Told{}
 }
 
-// changes says what is different now. A manager knew their own name and the start before these were written down.
-func changes(t core.Told, step string, now core.Told, inUK bool) string {
+// toldChanges says what is different now. A manager knew their own name and the start before these were written down.
+func toldChanges(t core.Told, step string, now core.Told, inUK bool) string {
 	if t == now || t.Lands.IsZero() {
 		return ""
 	}

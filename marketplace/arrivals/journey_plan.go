@@ -5,9 +5,9 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/guests"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/volunteers"
 )
 
@@ -15,68 +15,6 @@ const (
 	assumedStart = 7  // days from the landing to a first working day that nobody has recorded
 	lookBack     = 28 // days before a journey was begun for which steps are still asked for
 )
-
-// JourneyBed is a booking as a journey reads it.
-type JourneyBed struct {
-	command.PlannedBed
-	InHome      bool // not in a residence
-	RightToRent bool // seen
-	NoAddress   bool
-	Undated     bool         // the room has no safety check dates
-	WayInAt     core.Instant // see [core.Booking]
-
-	Stopped     bool      // so the guest must not be sent there
-	StoppedOn   core.Date // if they are staying there
-	Accepted    core.Instant
-	Outcode     string
-	RentChanged core.Instant
-	Host        core.ID
-	Home        core.ID // zero if the room has no address
-	News        BedNews
-}
-
-// JourneyPairing is a pairing of any kind as a journey reads it.
-type JourneyPairing struct {
-	core.PlannedPickup
-	Kind      core.OfferKind
-	Volunteer core.ID
-	Answered  core.Instant
-	Noted     core.Instant // when its sealed details last changed. For a pickup, they are the driver's number
-	Heard     core.Date    // the last contact
-	Tried     int          // missed contacts since then
-	Logged    core.Date    // the last contact, missed or not
-
-	Stopped      bool         // so a pack leaves the volunteer out
-	Dropped      core.Instant // when the volunteer stopped, or the lead cancelled
-	Confidential bool         // see [volunteers.IsConfidentialHelp]
-}
-
-// JourneyInput is all that a plan is worked out from.
-type JourneyInput struct {
-	System   *core.System
-	Reader   core.Actor
-	Now      core.Instant
-	Template Template
-	Arrival  *core.Arrival
-	Beds     []JourneyBed
-	Pairings []JourneyPairing
-	KeptAway []core.ID                                     // people who no longer see this journey, so that no step waits for them
-	Open     func(core.Ref) (map[core.Field]string, error) // nil opens nothing
-	// Brief works out only what tasks, gaps and counts need today. It leaves out other steps and the team's sealed
-	// details, so it often has nothing to decrypt.
-	Brief bool
-	// OnlyStarted also leaves out the steps that are counted but are nobody's task. See [Journey.HasStarted].
-	OnlyStarted bool
-
-	Imported []core.Range  // finished stays from lists
-	Misfits  []command.Gap // see [bookings.MisfitOf] and [bookings.OfferMisfitOf]
-
-	// Upgraded is when this computer began to phone every guest. Stays that had ended by then start nothing.
-	Upgraded   core.Date
-	MeeterLeft bool // see [guests.MeeterHasLeft]
-	// CallsWidened is when it began to phone guests with a bed outside Settle, and to count only a call since the landing.
-	CallsWidened core.Date
-}
 
 // JourneyOf works out one person's plan. No plan is stored, so due days follow the flight. Private steps are left out for a
 // reader who cannot open the arrival or its private ticks.
@@ -107,9 +45,9 @@ func JourneyOf(in JourneyInput) (Journey, error) {
 	if err := p.readLeaving(); err != nil {
 		return Journey{}, err
 	}
-	p.Tries = tries(p.log, p.ticks)
+	p.Tries = triesIn(p.log, p.ticks)
 	p.plan = PlanOf(in)
-	p.Need = p.plan.need()
+	p.BedNeed = p.plan.need()
 	p.readDays()
 	p.readStage()
 	if err := p.readBeds(); err != nil {
@@ -155,7 +93,7 @@ type planner struct {
 	landing  core.Date
 	facts    core.ArrivalFacts // with the sealed ones
 	unsealed bool
-	ticks    map[string][]core.Signed[core.StepTicked]
+	ticks    map[string][]core.Authored[core.StepTicked]
 
 	ticksHidden bool // so the state of private steps is not known
 	isHistory   bool // their stay ended by [JourneyInput.CallsWidened], so whatever ended their first call still does
@@ -192,7 +130,7 @@ func (p *planner) unseal() (err error) {
 	}
 	lead := &p.Team[core.TeamLead]
 	lead.Person, lead.Named = a.Lead(), !a.Lead().IsZero()
-	lead.Gone = lead.Named && !volunteers.CanLead(sys, lead.Person, p.Org, p.Today)
+	lead.Gone = lead.Named && !members.CanLead(sys, lead.Person, p.Org, p.Today)
 	for role, m := range p.Team {
 		p.noteName(m.Person)
 		if !m.Gone && sys.Reachable(m.Person) && !slices.Contains(p.in.KeptAway, m.Person) {
@@ -326,7 +264,7 @@ func (p *planner) anyBed(is func(JourneyBed) bool) bool { return slices.Contains
 
 // CountingTick picks among concurrent ticks: done beats not needed, which beats planned. Between two that are done, the
 // one with the current details wins, then the earlier day. Otherwise the later entry wins.
-func CountingTick(ticks []core.Signed[core.StepTicked], now core.Told) (best core.Signed[core.StepTicked]) {
+func CountingTick(ticks []core.Authored[core.StepTicked], now core.Told) (best core.Authored[core.StepTicked]) {
 	rank := func(f *core.StepTicked) int {
 		if f.State == core.StepDone && f.Told == now {
 			return 4
@@ -341,11 +279,11 @@ func CountingTick(ticks []core.Signed[core.StepTicked], now core.Told) (best cor
 	return best
 }
 
-func (p *planner) tick(key string) core.Signed[core.StepTicked] {
+func (p *planner) tick(key string) core.Authored[core.StepTicked] {
 	if len(p.ticks[key]) == 0 {
-		return core.Signed[core.StepTicked]{}
+		return core.Authored[core.StepTicked]{}
 	}
-	return CountingTick(p.ticks[key], by(p.told, key))
+	return CountingTick(p.ticks[key], toldBy(p.told, key))
 }
 
 func (p *planner) doneOn(key string) core.Date {
@@ -418,7 +356,7 @@ func (p *planner) answer(step *JourneyStep) PlannedStep {
 		if t.Fact.State == core.StepNotNeeded {
 			s.Status = StatusNotNeeded
 		}
-		s.Changed = changes(t.Fact.Told, s.Key, by(p.told, s.Key), p.InUK)
+		s.Changed = toldChanges(t.Fact.Told, s.Key, toldBy(p.told, s.Key), p.InUK)
 		if edits := p.editsSince(&t.Fact); edits != "" {
 			s.Changed, p.packEdited = strings.TrimPrefix(s.Changed+"; "+edits, "; "), true
 		}
@@ -533,98 +471,4 @@ func (p *planner) knownNotNeeded(key string) bool {
 		return p.Home.Guarantor == core.GuarantorNotNeeded
 	}
 	return false
-}
-
-// schedule adds when a step is due, whose turn it is and from when they are reminded. It alone decides what is late:
-// a step that is past its day, that someone is reminded of, and that is still worth doing.
-func (p *planner) schedule(s *PlannedStep) {
-	if s.Due, s.About = p.due(s, 0); s.Due.IsZero() {
-		s.Waits = cmp.Or(anchorWaits[s.From], "due date depends on an earlier step")
-	}
-	s.Turn = p.turnFor(s)
-	if s.Answered() || s.Untracked || s.Due.IsZero() || p.isOver(s.Key) || s.Key == "buddy_named" && p.Answers.Buddy != core.WishYes {
-		return
-	}
-	switch {
-	case (s.Who == "host" || s.Who == "volunteer") && !s.Planned && !slices.Contains(p.Answers.Help(), s.Helper):
-	case p.Today > p.lastUseful(s):
-	case s.Changed != "":
-		s.Chased = min(s.Due, p.Today)
-	case s.From == fromStayEnd, (s.Floor || p.HasStarted(s.Key)) && p.isRecent(s.Key, s.Due):
-		if s.Chased = max(s.Due, p.log.Recorded); s.Chased < p.Today { // nothing is late before it was entered
-			s.Status = StatusLate
-		}
-	}
-}
-
-var anchorWaits = map[string]string{core.DayRegistration: "due after professional registration", fromStayEnd: "due date will be set once they have a bed", fromChildren: "due after the children arrive"}
-
-// lastUseful returns the last day on which doing the step still helps.
-func (p *planner) lastUseful(s *PlannedStep) core.Date {
-	switch s.Key {
-	case core.StepPack:
-		if p.StayUpdate == "" {
-			return p.landing
-		}
-	case "pickup_arranged", "met", "peers", "evisa":
-		return p.landing
-	case "welcome_call":
-		if p.Short { // the first day's call takes its place
-			return p.landing
-		}
-	case "manager_ready":
-		return cmp.Or(p.start(), p.landing+assumedStart)
-	case "bed_booked", "bed_confirmed":
-		return p.facts.Wanted().To
-	case "buddy_named":
-		return p.landing + volunteers.BuddyDays
-	case "next_home":
-		if p.Short && p.Begun { // only an answer shows that they are housed; an import or upgrade revives nothing
-			return core.MaxDate
-		}
-	}
-	if s.From == fromStayEnd {
-		return max(p.StayEnds, s.Due) + guests.BedBehind
-	}
-	return core.MaxDate
-}
-
-// start returns the first working day. It is zero where none is recorded, or the flight has moved past it.
-func (p *planner) start() core.Date {
-	return firstWorkingDay(&p.facts, p.Days[core.DayStart])
-}
-
-func (p *planner) due(s *PlannedStep, depth int) (due core.Date, about bool) {
-	if s.Planned {
-		return s.Due, false
-	}
-	var from core.Date
-	start := cmp.Or(p.start(), p.landing+assumedStart)
-	switch s.From {
-	case fromLanding:
-		from = p.landing
-	case core.DayStart:
-		from, about = start, p.start().IsZero()
-	case core.DayRegistration: // who comes registered counts from the first working day
-		if from = cmp.Or(p.doneOn("osce_passed"), p.doneOn("register_hcpc"), p.doneOn("register_gmc"), p.Days[core.DayRegistration]); !from.IsZero() {
-			from = max(from, start)
-		}
-	case fromChildren:
-		if from = p.Days[core.DayChildren]; p.facts.Needs&core.NeedChildren != 0 {
-			from = cmp.Or(from, p.landing)
-		}
-	case fromStayEnd:
-		if !p.StayEnds.IsZero() { // a short stay makes nothing due before the landing
-			return max(p.StayEnds+core.Date(s.Days), p.landing), false
-		}
-	default:
-		other := p.Step(s.From)
-		if from = p.doneOn(s.From); from.IsZero() && other != nil && (other.Planned || other.Answered()) && depth < len(p.Steps) {
-			from, about = p.due(other, depth+1)
-		}
-	}
-	if from.IsZero() {
-		return 0, false
-	}
-	return from + core.Date(s.Days), about
 }

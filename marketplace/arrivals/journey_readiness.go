@@ -63,13 +63,13 @@ var (
 	providedOwnHome   = Provided{State: ProvisionNotNeeded, Label: "Not needed", Note: "Own home"}
 )
 
-// GapProvided returns the state of the bed or pickup that a gap is about.
-func GapProvided(g command.Gap) Provided {
+// ProvidedFor returns the state of the bed or pickup that a gap is about.
+func ProvidedFor(g command.Gap) Provided {
 	switch {
 	case g.Kind == core.GapPickup && g.Cause != command.CauseMoved:
 		return Provided{ProvisionMissing, "No pickup", ""}
 	case g.Kind != core.GapBed:
-		return Provided{ProvisionToCheck, "Check", note(g)}
+		return Provided{ProvisionToCheck, "Check", gapNote(g)}
 	case g.Cause == command.CauseMoved || g.Cause == command.CauseNotCome || g.Cause == command.CauseStaying: // another room is not the answer
 		return Provided{ProvisionToCheck, "Check", g.Words()}
 	case g.Cause == command.CauseLeft, g.Cause == command.CauseLapsed, g.Cause == command.CauseConflict, g.Cause == command.CauseHomeLost: // their words would repeat the tag
@@ -105,13 +105,13 @@ func (j *Journey) hasBedToConfirm() bool {
 func (j *Journey) bedProvided(gaps []command.Gap) Provided {
 	for _, g := range gaps {
 		if rest, open := g.Unrequested(j.asked, j.Today); g.Kind == core.GapBed && open {
-			return GapProvided(rest)
+			return ProvidedFor(rest)
 		}
 	}
 	other := slices.IndexFunc(gaps, func(g command.Gap) bool { return g.Kind != core.GapBed })
 	switch {
 	case other >= 0:
-		return GapProvided(gaps[other])
+		return ProvidedFor(gaps[other])
 	case j.hasBedToConfirm():
 		return Provided{ProvisionToCheck, core.StateAccepted.Label(), ""}
 	case len(gaps) > 0:
@@ -151,7 +151,7 @@ const NoSafetyDates = "Safety dates"
 func (j *Journey) pickupProvided(gaps []command.Gap, now core.Instant) Provided {
 	switch {
 	case len(gaps) > 0:
-		return GapProvided(gaps[0])
+		return ProvidedFor(gaps[0])
 	case core.LandedBy(j.Lands) < now && j.paired("pickup", core.PairingDone) != nil:
 		return Provided{ProvisionDone, "Done", ""}
 	case !j.told.Pickup.IsZero():
@@ -179,8 +179,8 @@ func (j *Journey) LacksAirport() bool {
 	return step != nil && !step.Answered() && j.paired("pickup", core.PairingAsked) == nil
 }
 
-// note is [command.Gap.Words], short enough for the grid.
-func note(g command.Gap) string {
+// gapNote is [command.Gap.Words], short enough for the grid.
+func gapNote(g command.Gap) string {
 	switch {
 	case g.Kind == core.GapTwoDrivers:
 		return "Extra driver"
@@ -259,7 +259,7 @@ func (j *Journey) packProvided(now core.Instant) Provided {
 	return Provided{ProvisionMissing, "Not sent", ""}
 }
 
-// FirstNightFor is [bookings.FirstNightOf] for a caller who has their journeys.
+// FirstNightFor is [bookings.FirstNightOfGuests] for a caller who has their journeys.
 func FirstNightFor(booked core.Range, guests ...*Journey) bookings.FirstNight {
 	all := make([]core.Due, len(guests))
 	for i, j := range guests {
@@ -268,5 +268,5 @@ func FirstNightFor(booked core.Range, guests ...*Journey) bookings.FirstNight {
 			all[i] = j.plan.arrival.Due()
 		}
 	}
-	return bookings.MarketplaceFirstNightOf(booked, all)
+	return bookings.FirstNightFromDues(booked, all)
 }

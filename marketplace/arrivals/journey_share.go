@@ -32,7 +32,9 @@ func withheldFrom(v command.View, a *core.Arrival, person core.ID) (withheld []c
 		if err != nil {
 			return nil, err
 		}
-		isTheirCopy := func(c core.Signed[core.JourneyCopied]) bool { return c.Fact.Of == o.Ref && c.Fact.For.Person == person }
+		isTheirCopy := func(c core.Authored[core.JourneyCopied]) bool {
+			return c.Fact.Of == o.Ref && c.Fact.For.Person == person
+		}
 		if len(have) > 0 && !hasToken(have, person) && !slices.ContainsFunc(a.Journey.Copies, isTheirCopy) {
 			withheld = append(withheld, o)
 		}

@@ -18,7 +18,7 @@ func onShortList(t *testing.T, group string, ticks ...core.StepTicked) *Journey 
 	a := &core.Arrival{By: lead, Last: core.Ref{Seq: 1}, Journey: core.JourneyLog{Recorded: shortLanding - 40, Begun: shortLanding - 40}}
 	a.Facts = core.ArrivalFacts{Org: "RXX", At: core.LondonTime(shortLanding, 9*time.Hour), Nights: 84, Airport: "LHR", Group: group}
 	for _, tick := range ticks {
-		a.Journey.Ticks = append(a.Journey.Ticks, core.Signed[core.StepTicked]{Fact: tick})
+		a.Journey.Ticks = append(a.Journey.Ticks, core.Authored[core.StepTicked]{Fact: tick})
 	}
 	j, err := JourneyOf(JourneyInput{
 		System: &core.System{Persons: map[core.ID]*core.Person{lead: {Org: "RXX", Roles: core.RoleLead}}}, Reader: core.Actor{Org: "RXX", Roles: core.RoleLead},

@@ -12,8 +12,8 @@ type Starter struct {
 	InUK          bool      // see [core.Arrival.InUK]
 }
 
-// ArrivalStarter reads these details without working out the whole [Journey]. The caller adds the names of members.
-func ArrivalStarter(a *core.Arrival, open func(core.Ref) (map[core.Field]string, error)) (Starter, error) {
+// StarterOf reads these details without working out the whole [Journey]. The caller adds the names of members.
+func StarterOf(a *core.Arrival, open func(core.Ref) (map[core.Field]string, error)) (Starter, error) {
 	s := Starter{InUK: a.InUK(), Lead: core.TeamMember{Person: a.Lead(), Named: !a.Lead().IsZero()}}
 	ticks, err := a.Journey.ReadTicks(guests.OpenNothing) // the day is not private
 	if err != nil {

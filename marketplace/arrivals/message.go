@@ -107,13 +107,13 @@ func parseMessageKey(key string) (m ArrivalMessage, ok bool) {
 }
 
 // readMessages returns the messages among the ticks, oldest first, without those about the reader's own room.
-func readMessages(l *core.JourneyLog, open core.Opener, reader core.ID, ticks map[string][]core.Signed[core.StepTicked]) (all []ArrivalMessage, _ error) {
+func readMessages(l *core.JourneyLog, open core.Opener, reader core.ID, ticks map[string][]core.Authored[core.StepTicked]) (all []ArrivalMessage, _ error) {
 	for key, some := range ticks {
 		if !strings.HasPrefix(key, messageKey) {
 			continue
 		}
 		m, ok := parseMessageKey(key)
-		first := slices.IndexFunc(some, func(t core.Signed[core.StepTicked]) bool { return t.Fact.State == core.StepPlanned })
+		first := slices.IndexFunc(some, func(t core.Authored[core.StepTicked]) bool { return t.Fact.State == core.StepPlanned })
 		if !ok || first < 0 {
 			continue
 		}
@@ -125,7 +125,7 @@ func readMessages(l *core.JourneyLog, open core.Opener, reader core.ID, ticks ma
 			continue
 		}
 		m.Words, m.On = fields[fieldMessageWords], some[first].Fact.On
-		m.FollowedUp = slices.ContainsFunc(some, func(t core.Signed[core.StepTicked]) bool { return t.Fact.State == core.StepDone })
+		m.FollowedUp = slices.ContainsFunc(some, func(t core.Authored[core.StepTicked]) bool { return t.Fact.State == core.StepDone })
 		all = append(all, m)
 	}
 	slices.SortFunc(all, func(x, y ArrivalMessage) int {
@@ -193,7 +193,7 @@ func (c RecordMessage) Decide(v command.View) ([]core.Draft, error) {
 	if err != nil {
 		return nil, err
 	}
-	fact, fields := &core.StepTicked{Arrival: a.ID}, sealed(&tick)
+	fact, fields := &core.StepTicked{Arrival: a.ID}, tickFields(&tick)
 	for _, t := range ticks[tick.Step] {
 		fact.Undoes = append(fact.Undoes, t.Ref)
 	}
@@ -251,7 +251,7 @@ func (c FollowUpMessage) Decide(v command.View) ([]core.Draft, error) {
 	} else if c.Reopen {
 		tick.State = core.StepOpen
 	}
-	return SealAnew(v, a, fact, sealed(&tick))
+	return SealAnew(v, a, fact, tickFields(&tick))
 }
 
 // Undo implements [command.Undoable].

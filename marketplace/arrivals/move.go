@@ -26,7 +26,7 @@ func (c MoveArrival) Decide(v command.View) ([]core.Draft, error) {
 		return nil, err
 	}
 	sys, today := v.System(), core.DateOf(v.Now())
-	if err := command.KnownOrg(sys, c.Org); err != nil {
+	if err := command.CheckOrg(sys, c.Org); err != nil {
 		return nil, err
 	}
 	switch {
@@ -40,7 +40,7 @@ func (c MoveArrival) Decide(v command.View) ([]core.Draft, error) {
 		return nil, core.Errorf(core.Refused, "You cannot move this record, because its personal details have been erased. "+
 			"Close it, and ask a lead at %s to add the person.", command.OrgLabel(c.Org))
 	case len(c.Site) > core.MaxShortCode:
-		return nil, core.Errorf(core.Invalid, "%q is not a workplace code. Select a workplace from the list.", core.Clip(c.Site)).On("site")
+		return nil, core.Errorf(core.Invalid, "%q is not a workplace code. Select a workplace from the list.", core.Excerpt(c.Site)).On("site")
 	case !sys.ActsFor(v.Actor(), c.Org, today):
 		return c.request(sys, a)
 	}

@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"strings"
 
-	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 )
@@ -37,27 +36,10 @@ func (t Tries) Latest(today core.Date) string {
 	return strings.TrimSuffix(t.Words(today), ".")
 }
 
-// RecordUnanswered records that a host or volunteer did not answer the phone, or undoes that. They still need to be told.
-type RecordUnanswered core.NoticeUnanswered
-
-// Decide implements [command.Command].
-func (c RecordUnanswered) Decide(v command.View) ([]core.Draft, error) {
-	// Whoever can record a call can record an attempt.
-	if _, err := (bookings.RecordNotices{{Key: c.Key, Outcome: core.NoticePhoned}}).Decide(v); err != nil {
-		return nil, err
-	}
-	return []core.Draft{{Fact: (*core.NoticeUnanswered)(&c)}}, nil
-}
-
-// Undo implements [command.Undoable].
-func (c RecordUnanswered) Undo(r command.Receipt) (command.Command, bool) {
-	return RecordUnanswered{Key: c.Key, Undoes: core.SubjectOf(r.Refs[0])}, c.Undoes.IsZero()
-}
-
 // IsCheckIn reports whether the step is a conversation with the newcomer.
 func (s *JourneyStep) IsCheckIn() bool { return core.IsCheckIn(s.Key) }
 
-func tries(l *core.JourneyLog, ticks map[string][]core.Signed[core.StepTicked]) (t Tries) {
+func triesIn(l *core.JourneyLog, ticks map[string][]core.Authored[core.StepTicked]) (t Tries) {
 	for _, call := range l.Unanswered(ticks) {
 		at, _ := call.Fact.UnansweredAt()
 		t.Count, t.Last = t.Count+1, max(t.Last, at)
@@ -95,7 +77,7 @@ func (c RecordNoAnswer) Decide(v command.View) ([]core.Draft, error) {
 		tick, fact.Undoes = last.Fact, []core.Ref{last.Ref}
 		tick.State = core.StepOpen
 	}
-	return SealAnew(v, a, fact, sealed(&tick))
+	return SealAnew(v, a, fact, tickFields(&tick))
 }
 
 // Undo implements [command.Undoable].

@@ -11,8 +11,8 @@ import (
 )
 
 // needOf is the only place that decides which nights a guest needs.
-func needOf(a *core.Arrival, beds []command.PlannedBed) guests.Need {
-	n := guests.Need{a.Facts.Wanted(), a.Housing.From, a.Housing.LostFrom}
+func needOf(a *core.Arrival, beds []command.PlannedBed) guests.BedNeed {
+	n := guests.BedNeed{a.Facts.Wanted(), a.Housing.From, a.Housing.LostFrom}
 	for _, b := range beds {
 		// A stay that is under way says how long a bed is needed, whatever the record says. If the record has no number
 		// of nights, so does a booking that the guest has lost.

@@ -31,9 +31,9 @@ func (c AcceptExpired) Decide(v command.View) ([]core.Draft, error) {
 		}
 		placement := Placement{Room: r, Party: party, Nights: old.Dates}
 		opened, err := v.Opened(old.Began)
-		if err := cmp.Or(err, placement.Read(v, rooms.Renewing)); err != nil {
+		if err := cmp.Or(err, placement.Read(v, rooms.WhenRenewing)); err != nil {
 			return nil, err
-		} else if placement.Check(rooms.Renewing) != 0 {
+		} else if placement.Check(rooms.WhenRenewing) != 0 {
 			return nil, changed
 		}
 		ask = RequestBooking{Room: r.ID, Arrivals: old.Guests(), Dates: old.Dates, Note: opened[core.FieldNote]}

@@ -15,7 +15,7 @@ func TestActions(t *testing.T) {
 	sys := m.System()
 	may := func(d *markettest.Device, id core.ID) string {
 		a, _ := sys.ActorOf(d.ID)
-		return fmt.Sprint(m.Room(m.RoomInner).ActionsFor(sys, m.Booking(id), a, m.Instant()))
+		return fmt.Sprint(m.Room(m.RoomID).ActionsFor(sys, m.Booking(id), a, m.Instant()))
 	}
 	check := func(id core.ID, where, host, lead string) {
 		t.Helper()
@@ -26,9 +26,9 @@ func TestActions(t *testing.T) {
 			t.Errorf("%s: the lead may %s, want %s", where, got, lead)
 		}
 	}
-	draft := m.Lead.Do(bookings.DraftBooking{Room: m.RoomInner, Arrivals: []core.ID{m.ArrivalInner}, Dates: m.Dates}).Began[0]
+	draft := m.Lead.Do(bookings.DraftBooking{Room: m.RoomID, Arrivals: []core.ID{m.ArrivalID}, Dates: m.Dates}).Began[0]
 	check(draft, "draft", "[]", "[send withdraw]")
-	id := m.Lead.Request(m.RoomInner, m.ArrivalInner, m.Dates)
+	id := m.Lead.Request(m.RoomID, m.ArrivalID, m.Dates)
 	check(id, "requested", "[accept decline]", "[withdraw]")
 	m.Host.Do(bookings.AcceptBooking{Booking: id})
 	check(id, "accepted", "[cancel propose_change]", "[confirm cancel propose_change]")
@@ -50,7 +50,7 @@ func TestActions(t *testing.T) {
 
 func TestLetters(t *testing.T) {
 	m := fixture.NewMarket(t)
-	id := m.Lead.Request(m.RoomInner, m.ArrivalInner, m.Dates)
+	id := m.Lead.Request(m.RoomID, m.ArrivalID, m.Dates)
 	stranger := m.Join("Ewa Nowak", "RA2", core.RoleLead|core.RoleVolunteer)
 	ref := m.Host.Do(bookings.WriteLetter{About: id, Text: "Is she allergic to cats?"}).Refs[0]
 	for name, c := range map[string]struct {
@@ -62,13 +62,13 @@ func TestLetters(t *testing.T) {
 		}
 	}
 	_, err := stranger.Try(bookings.WriteLetter{About: id, Text: "Hello"})
-	fixture.Sentence(t, err, core.NotAllowed, "Only the host, the guest’s lead or someone acting for them")
+	fixture.ExpectError(t, err, core.NotAllowed, "Only the host, the guest’s lead or someone acting for them")
 	_, err = m.Lead.Try(bookings.WriteLetter{About: id, Text: " "})
-	fixture.Sentence(t, err, core.Invalid, "Enter the message.")
+	fixture.ExpectError(t, err, core.Invalid, "Enter the message.")
 	_, err = m.Lead.Try(bookings.WriteLetter{About: core.ID{1}, Text: "Hello"})
-	fixture.Sentence(t, err, core.NotFound, "not here")
+	fixture.ExpectError(t, err, core.NotFound, "not here")
 	offer := stranger.Offer()
-	pairing := m.Lead.Ask(offer, m.ArrivalInner)
+	pairing := m.Lead.Ask(offer, m.ArrivalID)
 	ref = m.Lead.Do(bookings.WriteLetter{About: pairing, Text: "Terminal 5"}).Refs[0]
 	if f, _ := stranger.View().Opened(ref); f[core.FieldLetterText] != "Terminal 5" {
 		t.Errorf("the volunteer reads %v", f)

@@ -46,11 +46,11 @@ func TestRankAlternatives(t *testing.T) {
 
 func TestAlternativesAreForTheNightsLeft(t *testing.T) {
 	room, b := &core.Room{}, &core.Booking{Dates: core.Range{From: 100, To: 110}, Facts: core.BookingFacts{People: []core.ID{{1}, {2}}}}
-	s, ok := room.AlternativeSearch(b, 105)
+	s, ok := bookings.AlternativeSearch(room, b, 105)
 	expect.Equal(t, ok, true)
 	expect.Equal(t, s.Dates, core.Range{From: 105, To: 110})
 	expect.Equal(t, s.Guests, 2)
-	if _, ok := room.AlternativeSearch(b, 110); ok {
+	if _, ok := bookings.AlternativeSearch(room, b, 110); ok {
 		t.Error("a stay that is over needs no other room")
 	}
 }

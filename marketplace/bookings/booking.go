@@ -6,17 +6,8 @@ import (
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/guests"
-	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/volunteers"
 )
-
-// DayAtDoor returns the date on which a guest reaches their room. After midnight, that is the day after their first night.
-func DayAtDoor(firstNight core.Date, lands core.Instant) core.Date {
-	if guests.NightOf(lands) == firstNight {
-		return lands.Date()
-	}
-	return firstNight
-}
 
 // BookingFilter restricts a list of bookings.
 type BookingFilter struct {
@@ -116,7 +107,7 @@ type BookingDetail struct {
 	KeptHere   bool
 	Pickups    []volunteers.PairingRow // accepted, for the guest's side
 	KeeperName string
-	Turn       rooms.Turn
+	Turn       Turn
 	Cautions   []string // for the guest's side, until the stay begins; see [Cautions]
 	MayCheck   bool     // some of those can be marked as checked; see [ToCheck]
 
@@ -164,3 +155,6 @@ func (b BookingRow) Problem() string {
 	}
 	return b.Gap.Words()
 }
+
+// WholeStay returns the dates to show: those booked, and any nights that the guest stayed before them.
+func (b BookingRow) WholeStay() core.Range { return core.WholeStay(b.Dates, b.ArrivedOn) }

@@ -17,7 +17,7 @@ import (
 
 func TestBookingFromRequestToDeparture(t *testing.T) {
 	m := fixture.NewMarket(t)
-	id := m.Lead.Do(bookings.RequestBooking{Room: m.RoomInner, Arrivals: []core.ID{m.ArrivalInner}, Dates: m.Dates, Note: "Lands at six"}).Began[0]
+	id := m.Lead.Do(bookings.RequestBooking{Room: m.RoomID, Arrivals: []core.ID{m.ArrivalID}, Dates: m.Dates, Note: "Lands at six"}).Began[0]
 	b := m.Booking(id)
 	expect.Equal(t, b.State, core.StateRequested)
 	expect.Equal(t, b.Facts.GuestOrg, "RTP")
@@ -77,7 +77,7 @@ func TestOneLeavesAndAnotherArrives(t *testing.T) {
 	m := fixture.NewMarket(t)
 	m.Booked()
 	next := core.Range{From: m.Dates.To, To: m.Dates.To + 14}
-	second := m.Lead.Booked(m.Host, m.RoomInner, m.Lead.Arrival(), next)
+	second := m.Lead.Booked(m.Host, m.RoomID, m.Lead.Arrival(), next)
 	b := m.Booking(second)
 	expect.Equal(t, b.State, core.StateConfirmed)
 	expect.Equal(t, b.Held, next)
@@ -85,14 +85,14 @@ func TestOneLeavesAndAnotherArrives(t *testing.T) {
 
 func TestDraftIsSent(t *testing.T) {
 	m := fixture.NewMarket(t)
-	draft := bookings.DraftBooking{Room: m.RoomInner, Arrivals: []core.ID{m.ArrivalInner}, Dates: m.Dates, Note: "Two bags"}
+	draft := bookings.DraftBooking{Room: m.RoomID, Arrivals: []core.ID{m.ArrivalID}, Dates: m.Dates, Note: "Two bags"}
 	receipt := m.Lead.Do(draft)
 	id := receipt.Began[0]
 	got := m.Booking(id)
 	expect.Equal(t, got.State, core.StateDraft)
 	expect.Equal(t, got.Lapses(), 0)
 	_, err := m.Host.Try(bookings.AcceptBooking{Booking: id})
-	fixture.Sentence(t, err, core.Refused, "has not been sent yet")
+	fixture.ExpectError(t, err, core.Refused, "has not been sent yet")
 	m.Later()
 	m.Lead.Do(bookings.RequestBooking{Booking: id})
 	b := m.Booking(id)
@@ -103,7 +103,7 @@ func TestDraftIsSent(t *testing.T) {
 		t.Errorf("the note is %q", f[core.FieldNote])
 	}
 	_, err = m.Lead.Try(bookings.RequestBooking{Booking: id})
-	fixture.Sentence(t, err, core.Refused, "has already been sent")
+	fixture.ExpectError(t, err, core.Refused, "has already been sent")
 	undo, ok := command.Undo(draft, receipt)
 	if !ok {
 		t.Fatal("a draft cannot be undone")
@@ -120,8 +120,8 @@ func TestRequestIsRefused(t *testing.T) {
 		c.Facts.MinNights, c.Facts.MaxNights, c.Facts.NoticeDays, c.Facts.GapDays = 7, 60, 14, 2
 	})
 	m.Booked()
-	twin := m.Host.Room(func(c *rooms.ListRoom) { c.Facts.Home = m.Room(m.RoomInner).Facts.Home })
-	third := m.Host.Room(func(c *rooms.ListRoom) { c.Facts.Home = m.Room(m.RoomInner).Facts.Home })
+	twin := m.Host.Room(func(c *rooms.ListRoom) { c.Facts.Home = m.Room(m.RoomID).Facts.Home })
+	third := m.Host.Room(func(c *rooms.ListRoom) { c.Facts.Home = m.Room(m.RoomID).Facts.Home })
 	m.Lead.Booked(m.Host, twin, m.Lead.Arrival(), m.Dates)
 	elsewhere := m.Founder.Room()
 	paused, draft := m.Host.Room(), m.Host.Room(func(c *rooms.ListRoom) { c.Live = false })
@@ -135,7 +135,7 @@ func TestRequestIsRefused(t *testing.T) {
 	}
 	free := m.Stay(100, 10)
 	waiting := m.Lead.Arrival()
-	m.Lead.Do(ask(m.RoomInner, free, waiting))
+	m.Lead.Do(ask(m.RoomID, free, waiting))
 	for _, c := range []struct {
 		name string
 		by   *markettest.Device
@@ -143,41 +143,41 @@ func TestRequestIsRefused(t *testing.T) {
 		code core.Code
 		want string
 	}{
-		{"nobody", m.Lead, ask(m.RoomInner, free), core.Invalid, "Choose who will stay"},
-		{"no dates", m.Lead, ask(m.RoomInner, core.Range{}, fresh), core.Invalid, "Enter the first night"},
-		{"years ago", m.Lead, ask(m.RoomInner, m.Stay(-900, 10), fresh), core.Invalid, "is more than 2 years ago"},
-		{"too short", m.Lead, ask(m.RoomInner, m.Stay(100, 6), fresh), core.Refused, "minimum stay in this room is 7 nights, but your request is for 6 nights"},
-		{"too long", m.Lead, ask(m.RoomInner, m.Stay(100, 61), fresh), core.Refused, "maximum stay in this room is 60 nights"},
-		{"too soon", m.Lead, ask(m.RoomInner, m.Stay(13, 10), fresh), core.Refused, "at least 14 days before a stay starts. The first night must be 16 November 2026 or later"},
-		{"taken", m.Lead, ask(m.RoomInner, m.Stay(40, 10), fresh), core.NotFree, "It is available for the same length of stay from 6 January 2027."},
-		{"within the gap", m.Lead, ask(m.RoomInner, core.Range{From: m.Dates.To + 1, To: m.Dates.To + 10}, fresh), core.NotFree, "The host needs a gap of 2 days between guests"},
-		{"too many people", m.Lead, ask(m.RoomInner, free, fresh, waiting), core.Refused, "sleeps 1 guest, but your request is for 2 guests"},
-		{"the same person twice", m.Lead, ask(m.RoomInner, free, fresh, fresh), core.Invalid, "twice"},
-		{"a closed arrival", m.Lead, ask(m.RoomInner, free, closed), core.Refused, "is closed (plans changed)"},
-		{"another organisation's arrival", m.Lead, ask(m.RoomInner, free, abroad), core.NotAllowed, "Only a lead at Royal Surrey NHS Foundation Trust"},
-		{"asked already", m.Lead, ask(m.RoomInner, free, waiting), core.Refused, "You have already requested this room for Adaeze Nwosu"},
-		{"booked elsewhere", m.Lead, ask(elsewhere, m.Dates, m.ArrivalInner), core.Refused, "Adaeze Nwosu already has a room on some of these nights."},
+		{"nobody", m.Lead, ask(m.RoomID, free), core.Invalid, "Choose who will stay"},
+		{"no dates", m.Lead, ask(m.RoomID, core.Range{}, fresh), core.Invalid, "Enter the first night"},
+		{"years ago", m.Lead, ask(m.RoomID, m.Stay(-900, 10), fresh), core.Invalid, "is more than 2 years ago"},
+		{"too short", m.Lead, ask(m.RoomID, m.Stay(100, 6), fresh), core.Refused, "minimum stay in this room is 7 nights, but your request is for 6 nights"},
+		{"too long", m.Lead, ask(m.RoomID, m.Stay(100, 61), fresh), core.Refused, "maximum stay in this room is 60 nights"},
+		{"too soon", m.Lead, ask(m.RoomID, m.Stay(13, 10), fresh), core.Refused, "at least 14 days before a stay starts. The first night must be 16 November 2026 or later"},
+		{"taken", m.Lead, ask(m.RoomID, m.Stay(40, 10), fresh), core.NotFree, "It is available for the same length of stay from 6 January 2027."},
+		{"within the gap", m.Lead, ask(m.RoomID, core.Range{From: m.Dates.To + 1, To: m.Dates.To + 10}, fresh), core.NotFree, "The host needs a gap of 2 days between guests"},
+		{"too many people", m.Lead, ask(m.RoomID, free, fresh, waiting), core.Refused, "sleeps 1 guest, but your request is for 2 guests"},
+		{"the same person twice", m.Lead, ask(m.RoomID, free, fresh, fresh), core.Invalid, "twice"},
+		{"a closed arrival", m.Lead, ask(m.RoomID, free, closed), core.Refused, "is closed (plans changed)"},
+		{"another organisation's arrival", m.Lead, ask(m.RoomID, free, abroad), core.NotAllowed, "Only a lead at Royal Surrey NHS Foundation Trust"},
+		{"asked already", m.Lead, ask(m.RoomID, free, waiting), core.Refused, "You have already requested this room for Adaeze Nwosu"},
+		{"booked elsewhere", m.Lead, ask(elsewhere, m.Dates, m.ArrivalID), core.Refused, "Adaeze Nwosu already has a room on some of these nights."},
 		{"the home is full", m.Lead, ask(third, m.Dates, fresh), core.Refused, "only take 2 lodgers at a time, and 2 are already booked"},
 		{"paused", m.Lead, ask(paused, free, fresh), core.Refused, "has paused this listing"},
 		{"a draft", m.Lead, ask(draft, free, fresh), core.Refused, "has not been published yet"},
 		{"retired", m.Lead, ask(retired, free, fresh), core.Refused, "no longer available"},
 		{"no such room", m.Lead, ask(core.ID{9}, free, fresh), core.NotFound, "not here"},
-		{"a host", m.Host, ask(m.RoomInner, free, fresh), core.NotAllowed, "can change this arrival’s record"},
+		{"a host", m.Host, ask(m.RoomID, free, fresh), core.NotAllowed, "can change this arrival’s record"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			_, err := c.by.Try(c.ask)
-			fixture.Sentence(t, err, c.code, c.want)
+			fixture.ExpectError(t, err, c.code, c.want)
 		})
 	}
-	m.AdvanceTo(rooms.ConfirmedUntil(m.Room(m.RoomInner)) + 1)
-	_, err := m.Lead.Try(ask(m.RoomInner, m.Stay(100, 10), fresh))
-	fixture.Sentence(t, err, core.Refused, "has not confirmed in the last 6 months that this room is available")
+	m.AdvanceTo(rooms.ConfirmedUntil(m.Room(m.RoomID)) + 1)
+	_, err := m.Lead.Try(ask(m.RoomID, m.Stay(100, 10), fresh))
+	fixture.ExpectError(t, err, core.Refused, "has not confirmed in the last 6 months that this room is available")
 }
 
 func TestTwoPeopleInOneRoom(t *testing.T) {
 	m := fixture.NewMarket(t, func(c *rooms.ListRoom) { c.Facts.Guests = 2 })
 	partner := m.Lead.Arrival(func(c *arrivals.RecordArrival) { c.Personal.Given, c.Facts.Group = "Chidi", "midwife" })
-	b := m.Booking(m.Lead.Do(bookings.RequestBooking{Room: m.RoomInner, Arrivals: []core.ID{m.ArrivalInner, partner}, Dates: m.Dates}).Began[0])
+	b := m.Booking(m.Lead.Do(bookings.RequestBooking{Room: m.RoomID, Arrivals: []core.ID{m.ArrivalID, partner}, Dates: m.Dates}).Began[0])
 	if f, _ := m.Host.View().Opened(b.Began); f[core.FieldName] != "Adaeze Nwosu\nChidi Nwosu" {
 		t.Errorf("the names are %q", f[core.FieldName])
 	}
@@ -208,7 +208,7 @@ func TestDeadlines(t *testing.T) {
 			m := fixture.NewMarket(t)
 			m.SetNow(c.now)
 			from := core.NewDate(2026, time.December, c.first)
-			id := m.Lead.Request(m.RoomInner, m.ArrivalInner, core.Range{From: from, To: from + 20})
+			id := m.Lead.Request(m.RoomID, m.ArrivalID, core.Range{From: from, To: from + 20})
 			if b := m.Booking(id); b.Facts.Deadline != core.InstantOf(c.want) {
 				t.Errorf("to be answered by %s, want %s", b.Facts.Deadline, c.want)
 			}
@@ -222,7 +222,7 @@ func TestDeadlines(t *testing.T) {
 
 func TestRequestLapses(t *testing.T) {
 	m := fixture.NewMarket(t)
-	id := m.Lead.Request(m.RoomInner, m.ArrivalInner, m.Dates)
+	id := m.Lead.Request(m.RoomID, m.ArrivalID, m.Dates)
 	m.Advance(72 * time.Hour)
 	if s := m.Booking(id).StateAt(m.Instant()); s != core.StateRequested {
 		t.Errorf("at the deadline it is %v", s)
@@ -233,37 +233,37 @@ func TestRequestLapses(t *testing.T) {
 	}
 	for _, c := range []command.Command{bookings.AcceptBooking{Booking: id}, bookings.DeclineBooking{Booking: id}} {
 		_, err := m.Host.Try(c)
-		fixture.Sentence(t, err, core.Refused, "The host did not answer by 5 November 2026, 09:01")
+		fixture.ExpectError(t, err, core.Refused, "The host did not answer by 5 November 2026, 09:01")
 	}
 	// A keeper that takes the nights all the same holds them only until it sees that it was late.
 	m.Later()
-	ref := m.Host.Write(core.Draft{Subject: m.RoomInner, Fact: &core.KeeperAccepted{
+	ref := m.Host.Write(core.Draft{Subject: m.RoomID, Fact: &core.KeeperAccepted{
 		Booking: id, By: m.Host.Person, Deadline: m.Instant() + 1000, Dates: m.Dates,
 	}})[0]
-	v := fixture.VerdictOn(m.World, m.RoomInner, ref)
+	v := fixture.VerdictOn(m.World, m.RoomID, ref)
 	expect.Equal(t, v.Outcome, core.Void)
 	expect.Equal(t, v.Why, "late")
-	expect.Equal(t, m.Room(m.RoomInner).Free(m.Dates), true) // accepted too late
+	expect.Equal(t, m.Room(m.RoomID).Free(m.Dates), true) // accepted too late
 	expect.Equal(t, m.Booking(id).State, core.StateRequested)
-	m.Lead.Request(m.RoomInner, m.ArrivalInner, m.Dates)
+	m.Lead.Request(m.RoomID, m.ArrivalID, m.Dates)
 	m.CheckRefold(1, 5)
 }
 
 func TestAcceptanceLapses(t *testing.T) {
 	m := fixture.NewMarket(t)
-	id := m.Lead.Request(m.RoomInner, m.ArrivalInner, m.Dates)
+	id := m.Lead.Request(m.RoomID, m.ArrivalID, m.Dates)
 	m.Host.Do(bookings.AcceptBooking{Booking: id})
 	_, err := m.Host.Try(bookings.ReleaseBooking{Booking: id})
-	fixture.Sentence(t, err, core.Refused, "The lead has until")
+	fixture.ExpectError(t, err, core.Refused, "The lead has until")
 	m.Advance(72*time.Hour + time.Second)
 	b := m.Booking(id)
 	if b.StateAt(m.Instant()) != core.StateExpired || b.Held != m.Dates {
 		t.Errorf("past the deadline it is %v and holds %v", b.StateAt(m.Instant()), b.Held)
 	}
 	_, err = m.Lead.Try(bookings.ConfirmBooking{Booking: id})
-	fixture.Sentence(t, err, core.Refused, "The booking was not confirmed by")
-	ref := m.Lead.Write(core.Draft{Subject: m.RoomInner, Fact: &core.BookingConfirmed{Booking: id}})[0]
-	expect.Equal(t, fixture.VerdictOn(m.World, m.RoomInner, ref).Why, "late")
+	fixture.ExpectError(t, err, core.Refused, "The booking was not confirmed by")
+	ref := m.Lead.Write(core.Draft{Subject: m.RoomID, Fact: &core.BookingConfirmed{Booking: id}})[0]
+	expect.Equal(t, fixture.VerdictOn(m.World, m.RoomID, ref).Why, "late")
 	if got := b.Actions(m.Instant(), core.SideHost); !slices.Equal(got, []core.BookingAction{core.ActRelease}) {
 		t.Errorf("the host may %v", got)
 	}
@@ -308,7 +308,7 @@ func TestWithdrawDeclineCancel(t *testing.T) {
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			m := fixture.NewMarket(t)
-			id := m.Lead.Request(m.RoomInner, m.ArrivalInner, m.Dates)
+			id := m.Lead.Request(m.RoomID, m.ArrivalID, m.Dates)
 			m.Later()
 			if c.to >= core.StateAccepted {
 				m.Host.Do(bookings.AcceptBooking{Booking: id})
@@ -321,7 +321,7 @@ func TestWithdrawDeclineCancel(t *testing.T) {
 			by := map[string]*markettest.Device{"lead": m.Lead, "host": m.Host, "coordinator": m.Founder}[c.by]
 			by.Do(c.act(id))
 			b := m.Booking(id)
-			if b.State != c.want || b.By != c.side || b.Held.Nights() > 0 || !m.Room(m.RoomInner).Free(m.Dates) {
+			if b.State != c.want || b.By != c.side || b.Held.Nights() > 0 || !m.Room(m.RoomID).Free(m.Dates) {
 				t.Errorf("it is %v by %v and holds %v", b.State, b.By, b.Held)
 			}
 			got := b.Trail[len(b.Trail)-1]
@@ -338,7 +338,7 @@ func TestWithdrawDeclineCancel(t *testing.T) {
 func TestLeadAcceptsByPhone(t *testing.T) {
 	m := fixture.NewMarket(t)
 	theirLead := m.Join("Ana Costa", "RXX", core.RoleLead)
-	id := m.Lead.Request(m.RoomInner, m.ArrivalInner, m.Dates)
+	id := m.Lead.Request(m.RoomID, m.ArrivalID, m.Dates)
 	m.Later()
 	m.Host.Offline() // the keeper
 	theirLead.Do(bookings.AcceptBooking{Booking: id})
@@ -347,7 +347,7 @@ func TestLeadAcceptsByPhone(t *testing.T) {
 	expect.Equal(t, b.ConsentBy, theirLead.Person)
 	expect.AtMost(t, b.Held.Nights(), 0)
 	_, err := theirLead.Try(bookings.AcceptBooking{Booking: id})
-	fixture.Sentence(t, err, core.Refused, "will be held when the computer that manages this room’s calendar connects")
+	fixture.ExpectError(t, err, core.Refused, "will be held when the computer that manages this room’s calendar connects")
 	m.Advance(96 * time.Hour) // the deadline passes while the keeper is off
 	if s := m.Booking(id).StateAt(m.Instant()); s != core.StateRequested {
 		t.Errorf("a consent in time does not keep the request alive: %v", s)
@@ -369,11 +369,11 @@ func TestLeadAcceptsByPhone(t *testing.T) {
 func TestKeeperDeclinesAConsentToTakenNights(t *testing.T) {
 	m := fixture.NewMarket(t)
 	laptop := m.Host.Second()
-	id := m.Lead.Request(m.RoomInner, m.ArrivalInner, m.Dates)
+	id := m.Lead.Request(m.RoomID, m.ArrivalID, m.Dates)
 	m.Later()
 	m.Host.Offline()
 	laptop.Do(bookings.AcceptBooking{Booking: id})
-	m.Host.Do(rooms.BlockDates{Room: m.RoomInner, Ranges: []core.Range{{From: m.Dates.From + 3, To: m.Dates.From + 4}}})
+	m.Host.Do(rooms.BlockDates{Room: m.RoomID, Ranges: []core.Range{{From: m.Dates.From + 3, To: m.Dates.From + 4}}})
 	m.Later()
 	m.Host.Online()
 	b := m.Booking(id)

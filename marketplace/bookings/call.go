@@ -43,6 +43,6 @@ type CallRow struct {
 	Lacks     core.RoomLacks    // of the room that was accepted
 	Clearance command.Clearance // likewise
 	Tenancy   bool              // likewise: see [core.Room.ProbablyTenancy]
-	Question  string            // likewise: see [guests.Question]
+	Question  string            // likewise: see [guests.NeedsQuestion]
 	NextBest  command.Command   // asks for the best room that is left, once the call has run out
 }

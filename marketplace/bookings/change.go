@@ -2,13 +2,11 @@ package bookings
 
 import (
 	"encoding/binary"
-	"strings"
 
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/rooms"
-	"settle.example/settle/marketplace/volunteers"
 )
 
 // ProposeChange proposes other dates or another rent to the other side. The booking is unchanged until they agree.
@@ -35,7 +33,7 @@ func (c ProposeChange) Decide(v command.View) ([]core.Draft, error) {
 		c.Side = r.SideOf(v.System(), b, v.Actor(), now.Date())
 	}
 	if c.Side == core.SideHost {
-		if err := volunteers.RefuseAnswerFor(v, r.Facts.Host); err != nil {
+		if err := members.RefuseAnswerFor(v, r.Facts.Host); err != nil {
 			return nil, err
 		}
 	}
@@ -78,15 +76,15 @@ func (c ProposeChange) check(v command.View, r *core.Room, b *core.Booking, now 
 	if state != core.StateAccepted && state != core.StateConfirmed && state != core.StateArrived {
 		if c.Week != b.Week && !b.ArrivedOn.IsZero() {
 			correct := CorrectBooking{Booking: b.ID, Week: c.Week}
-			return command.Instead(v, stateError(b, now), command.Way{Label: "Correct this booking", Say: "If the rent was wrong, correct the booking.", Do: correct})
+			return command.SuggestInstead(v, stateError(b, now), command.Way{Label: "Correct this booking", Say: "If the rent was wrong, correct the booking.", Do: correct})
 		}
 		if state == core.StateRequested && !b.Answered() {
 			return c.refuseRequest(v, b)
 		}
 		if state == core.StateCompleted && c.Dates.To > b.Dates.To {
-			return command.Instead(v, stateError(b, now), command.Way{Label: "Undo departure", Say: "If the guest has not left, undo their departure first.", Do: UndoDeparture{Booking: b.ID}})
+			return command.SuggestInstead(v, stateError(b, now), command.Way{Label: "Undo departure", Say: "If the guest has not left, undo their departure first.", Do: UndoDeparture{Booking: b.ID}})
 		}
-		return refuse(v, b, r)
+		return refuseInState(v, b, r)
 	}
 	if open, ok := b.OpenChange(now); ok {
 		return refuseAnother(open)
@@ -96,16 +94,16 @@ func (c ProposeChange) check(v command.View, r *core.Room, b *core.Booking, now 
 	}
 	_, had := r.CapOf(c.Week)
 	// The first night has passed, but there is no arrival to record yet.
-	isStillToCome := b.ArrivalOverdue(now.Date()) && c.Dates.From == b.Dates.From && BookingFirstNight(v, b).AtDoor > now.Date() && c.Dates.To > now.Date()
+	isStillToCome := b.ArrivalOverdue(now.Date()) && c.Dates.From == b.Dates.From && FirstNightOf(v, b).AtDoor > now.Date() && c.Dates.To > now.Date()
 	switch {
 	case c.Dates == b.Dates && c.Week == b.Week:
 		return core.Errorf(core.Invalid, "The booking already has these dates and this rent. Enter different dates or a different rent.").On("dates")
 	case state == core.StateArrived && c.Dates.From != b.Dates.From:
 		return core.Errorf(core.Refused, "The guest has arrived, so you cannot change the first night (%s). You can change the leaving date.", b.WholeStay().From.Long()).On("dates")
 	case state == core.StateArrived && c.Dates.To <= max(b.ArrivedOn, now.Date()-1):
-		return command.Offering(v, core.Errorf(core.Refused, "The leaving date is in the past. If the guest has already left, record their departure instead.").On("dates"), command.Way{Label: "Record departure", Do: MarkLeft{Booking: b.ID, On: c.Dates.To}})
+		return command.AttachWay(v, core.Errorf(core.Refused, "The leaving date is in the past. If the guest has already left, record their departure instead.").On("dates"), command.Way{Label: "Record departure", Do: MarkLeft{Booking: b.ID, On: c.Dates.To}})
 	case b.ArrivalOverdue(now.Date()) && !isStillToCome && c.Dates != b.Dates && c.Dates.From == b.Dates.From:
-		return command.Offering(v, core.Errorf(core.Invalid, "The guest’s arrival on %s has not been recorded. If they moved in, record their arrival first. "+
+		return command.AttachWay(v, core.Errorf(core.Invalid, "The guest’s arrival on %s has not been recorded. If they moved in, record their arrival first. "+
 			"If not, change the first night to today or a later date.", b.Dates.From.Long()).On("dates"), arrivalWay(v, b))
 	case state != core.StateArrived && !isStillToCome && c.Dates != b.Dates && c.Dates.From < now.Date():
 		return core.Errorf(core.Invalid, "The first night (%s) is in the past. Choose today or a later date.", c.Dates.From.Long()).On("dates")
@@ -123,10 +121,10 @@ func (c ProposeChange) check(v command.View, r *core.Room, b *core.Booking, now 
 func (c ProposeChange) refuseRequest(v command.View, b *core.Booking) error {
 	e := core.Errorf(core.Refused, "You cannot change a request before it is accepted.")
 	if c.Side == core.SideHost {
-		return command.Instead(v, e, command.Way{Open: true, Say: "You can send the lead a message with the dates that suit you, then decline. " +
+		return command.SuggestInstead(v, e, command.Way{Open: true, Say: "You can send the lead a message with the dates that suit you, then decline. " +
 			"They can then send a new request."})
 	}
-	return command.Instead(v, e, command.Way{
+	return command.SuggestInstead(v, e, command.Way{
 		Label: "Withdraw request", Say: "Withdraw the request and send a new one, or wait for the host to accept.", Do: WithdrawBooking{Booking: b.ID},
 	})
 }
@@ -138,7 +136,7 @@ func refuseAnother(c *core.BookingChange) error {
 
 // checkNewDates lets a stay with a stopped or unapproved host be shortened, but not extended.
 func checkNewDates(v command.View, r *core.Room, b *core.Booking, dates core.Range) error {
-	asked := rooms.Shortening | rooms.Extending.If(len(dates.Without(b.Dates)) > 0)
+	asked := rooms.WhenShortening | rooms.WhenExtending.If(len(dates.Without(b.Dates)) > 0)
 	return Placing(r, b, dates).refuse(v, asked&^rooms.Barred.If(b.State == core.StateAccepted)) // confirming checks that
 }
 
@@ -192,7 +190,7 @@ func (c AnswerChange) Decide(v command.View) ([]core.Draft, error) {
 			"your behalf. You can withdraw it instead.")
 	}
 	if !guest || c.Agree && change.Facts.Side == core.SideGuest { // this would be the host's answer
-		if err := volunteers.RefuseAnswerFor(v, r.Facts.Host); err != nil {
+		if err := members.RefuseAnswerFor(v, r.Facts.Host); err != nil {
 			return nil, err
 		}
 	}
@@ -216,108 +214,10 @@ func (c AnswerChange) Decide(v command.View) ([]core.Draft, error) {
 	return append([]core.Draft{{Subject: r.ID, Fact: &core.ChangeAnswered{Change: change.ID, Agree: c.Agree}}}, whose...), nil
 }
 
-// WholeStay returns the dates to show: those booked, and any nights that the guest stayed before them.
-func (b BookingRow) WholeStay() core.Range { return core.WholeStay(b.Dates, b.ArrivedOn) }
-
-// Total returns the rent of the nights agreed, and of any that the guest stayed before them.
-func Total(b *core.Booking) core.Pence { return TotalIf(b, b.Dates, b.Week, 0) }
-
-// TotalIf returns what [Total] becomes if dates and week are agreed on a day. Nights before that day keep their rent.
-func TotalIf(b *core.Booking, dates core.Range, week core.Pence, on core.Date) core.Pence {
-	dates = core.WholeStay(dates, b.ArrivedOn)
-	s := Stay{Week: week, Earlier: b.RentsBefore(week, on), Planned: dates}
-	rent, _ := s.Cost(dates)
-	return rent
-}
-
-// Rent returns the rent so far.
-func (s *Stay) Rent() core.Pence {
-	rent, _ := s.Cost(s.Paid)
-	return rent
-}
-
-// Saving returns the nights slept at the area average, less all the rent.
-func (s *Stay) Saving() core.Pence {
-	rent, average := s.Cost(s.Paid)
-	return average - rent
-}
-
-// Cost returns the cost of some nights of the stay, at its rents and at the area average. All amounts for bookings,
-// reports and tax years come from here. The nights at one rent are rounded once, so the parts of a stay always add up
-// to the penny. An empty night is worth nothing at the average. If the average is unknown, the rent is used.
-func (s *Stay) Cost(nights core.Range) (rent, average core.Pence) {
-	from := s.FirstNight()
-	add := func(week, avgWeek core.Pence, until core.Date) {
-		paid := rentFrom(from, week, nights.Clip(core.Range{from, until}))
-		rent += paid
-		if first := max(from, s.EmptyUntil); avgWeek > 0 {
-			s.EachSlept(nights.Clip(core.Range{first, until}), func(run core.Range) { average += rentFrom(first, avgWeek, run) })
-		} else {
-			average += paid
-		}
-		from = max(from, until)
+// Undo implements [command.Undoable].
+func (c ProposeChange) Undo(r command.Receipt) (command.Command, bool) {
+	if c.OwnRoom {
+		return nil, false
 	}
-	for i := range s.Earlier {
-		add(s.Earlier[i].Week, s.Earlier[i].AvgWeek, s.Earlier[i].Until)
-	}
-	add(s.Week, s.AvgWeek, core.MaxDate)
-	return rent, average
-}
-
-// rentFrom returns what some nights add to the rent since an earlier night.
-func rentFrom(first core.Date, week core.Pence, nights core.Range) core.Pence {
-	if nights.Nights() <= 0 {
-		return 0
-	}
-	return core.Rent(week, int(nights.To-first)) - core.Rent(week, int(nights.From-first))
-}
-
-// AtRent is consecutive nights at one weekly rent.
-type AtRent struct {
-	Nights core.Range
-	Week   core.Pence
-	Rent   core.Pence // differs from [core.Rent] of these nights by a penny at most, so that the parts of a stay add up
-}
-
-// ByRent divides some nights of the stay where the rent changes.
-func (s *Stay) ByRent(nights core.Range) (all []AtRent) {
-	s.EachRent(nights, func(r core.EarlierRent, in core.Range) {
-		all = append(all, AtRent{in, r.Week, s.Income(in)})
-	})
-	return all
-}
-
-// Calculation adds to a sum in words how an amount follows from its nights, which may be negative: "14 nights × £70.00 ÷ 7".
-func Calculation(sum string, nights int, week, amount core.Pence) string {
-	add := func(negative bool, term string) {
-		if negative {
-			term = "minus " + term
-		} else if sum != "" {
-			term = "plus " + term
-		}
-		sum = strings.TrimSpace(sum + " " + term)
-	}
-	n := max(nights, -nights)
-	rent := core.Rent(week, n)
-	if n > 0 {
-		add(nights < 0, core.Count(n, "night")+" × "+week.String()+" ÷ 7")
-	}
-	if nights < 0 {
-		rent = -rent
-	}
-	if rounding := amount - rent; rounding != 0 {
-		add(rounding < 0, max(rounding, -rounding).String()+" rounding")
-	}
-	return sum
-}
-
-// FirstNight returns where the stay began before a filter clipped it.
-func (s *Stay) FirstNight() core.Date {
-	switch {
-	case !s.Began.IsZero():
-		return s.Began
-	case s.Paid.Nights() > 0:
-		return s.Paid.From
-	}
-	return s.Planned.From
+	return AnswerChange{Booking: c.Booking, Change: r.Began[0]}, true
 }

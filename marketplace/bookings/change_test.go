@@ -25,9 +25,9 @@ func TestChangeOfDates(t *testing.T) {
 	expect.Equal(t, c.By, m.Lead.Person)
 	expect.Equal(t, b.Dates, m.Dates)
 	_, err := m.Lead.Try(bookings.AnswerChange{Booking: id, Agree: true})
-	fixture.Sentence(t, err, core.NotAllowed, "You cannot accept or decline a change that you proposed")
+	fixture.ExpectError(t, err, core.NotAllowed, "You cannot accept or decline a change that you proposed")
 	_, err = m.Host.Try(proposed)
-	fixture.Sentence(t, err, core.Refused, "Answer or withdraw that")
+	fixture.ExpectError(t, err, core.Refused, "Answer or withdraw that")
 	m.Later()
 	m.Host.Do(bookings.AnswerChange{Booking: id, Agree: true})
 	b = m.Booking(id)
@@ -48,7 +48,7 @@ func TestChangeIsRefusedOrTakenBack(t *testing.T) {
 		t.Errorf("refused it is %v", c.State)
 	}
 	_, err := m.Lead.Try(bookings.AnswerChange{Booking: id, Change: receipt.Began[0], Agree: true})
-	fixture.Sentence(t, err, core.Changed, "no longer waiting for an answer")
+	fixture.ExpectError(t, err, core.Changed, "no longer waiting for an answer")
 	receipt = m.Host.Do(proposed)
 	undo, ok := command.Undo(proposed, receipt)
 	if !ok {
@@ -69,14 +69,14 @@ func TestChangeIsRefusedOrTakenBack(t *testing.T) {
 	if c := b.Changes[3]; c.StateAt(m.Instant()) != core.ChangeLapsed {
 		t.Errorf("three days on it is %v", c.StateAt(m.Instant()))
 	}
-	ref := m.Lead.Write(core.Draft{Subject: m.RoomInner, Fact: &core.ChangeAnswered{Change: b.Changes[3].ID, Agree: true}})[0]
-	expect.Equal(t, fixture.VerdictOn(m.World, m.RoomInner, ref).Why, "late")
+	ref := m.Lead.Write(core.Draft{Subject: m.RoomID, Fact: &core.ChangeAnswered{Change: b.Changes[3].ID, Agree: true}})[0]
+	expect.Equal(t, fixture.VerdictOn(m.World, m.RoomID, ref).Why, "late")
 }
 
 func TestProposalIsRefused(t *testing.T) {
 	m := fixture.NewMarket(t)
 	id := m.Booked()
-	m.Founder.Booked(m.Host, m.RoomInner, m.Founder.Arrival(), core.Range{From: m.Dates.To + 7, To: m.Dates.To + 20})
+	m.Founder.Booked(m.Host, m.RoomID, m.Founder.Arrival(), core.Range{From: m.Dates.To + 7, To: m.Dates.To + 20})
 	for _, c := range []struct {
 		name string
 		ask  bookings.ProposeChange
@@ -92,15 +92,15 @@ func TestProposalIsRefused(t *testing.T) {
 		t.Run(c.name, func(t *testing.T) {
 			c.ask.Booking = id
 			_, err := m.Lead.Try(c.ask)
-			fixture.Sentence(t, err, c.code, c.want)
+			fixture.ExpectError(t, err, c.code, c.want)
 		})
 	}
 	m.AdvanceTo(m.Dates.From + 3)
 	m.Lead.Do(bookings.MarkArrived{Booking: id, On: m.Dates.From})
 	_, err := m.Lead.Try(bookings.ProposeChange{Booking: id, Dates: core.Range{From: m.Dates.From + 1, To: m.Dates.To}})
-	fixture.Sentence(t, err, core.Refused, "cannot change the first night (7 December 2026)")
+	fixture.ExpectError(t, err, core.Refused, "cannot change the first night (7 December 2026)")
 	_, err = m.Lead.Try(bookings.ProposeChange{Booking: id, Dates: core.Range{From: m.Dates.From, To: m.Dates.From + 1}})
-	fixture.Sentence(t, err, core.Refused, "record their departure instead.")
+	fixture.ExpectError(t, err, core.Refused, "record their departure instead.")
 }
 
 func TestAgreedChangeMeetsTakenNights(t *testing.T) {
@@ -109,7 +109,7 @@ func TestAgreedChangeMeetsTakenNights(t *testing.T) {
 	id := m.Booked()
 	longer := core.Range{From: m.Dates.From, To: m.Dates.To + 14}
 	m.Lead.Do(bookings.ProposeChange{Booking: id, Dates: longer})
-	other := m.Founder.Request(m.RoomInner, m.Founder.Arrival(), core.Range{From: m.Dates.To + 7, To: m.Dates.To + 20})
+	other := m.Founder.Request(m.RoomID, m.Founder.Arrival(), core.Range{From: m.Dates.To + 7, To: m.Dates.To + 20})
 	m.Later()
 	m.Host.Offline()
 	m.Host.Do(bookings.AcceptBooking{Booking: other}) // the keeper does not know of the change yet
@@ -124,7 +124,7 @@ func TestAgreedChangeMeetsTakenNights(t *testing.T) {
 	if o := m.Booking(other); o.State != core.StateAccepted {
 		t.Errorf("the other is %v", o.State)
 	}
-	for _, v := range m.Verdicts(m.RoomInner) {
+	for _, v := range m.Verdicts(m.RoomID) {
 		expect.Equal(t, v.Outcome, core.Applied) // the keeper's no is in effect too: it is no longer due
 	}
 	m.CheckRefold(1, 10)
@@ -134,7 +134,7 @@ func TestKeeperMovesNightsWithoutAgreement(t *testing.T) {
 	for _, confirmed := range []bool{false, true} {
 		t.Run(fmt.Sprintf("confirmed %v", confirmed), func(t *testing.T) {
 			m := fixture.NewMarket(t)
-			id := m.Lead.Request(m.RoomInner, m.ArrivalInner, m.Dates)
+			id := m.Lead.Request(m.RoomID, m.ArrivalID, m.Dates)
 			m.Later()
 			m.Host.Do(bookings.AcceptBooking{Booking: id})
 			if confirmed {
@@ -142,9 +142,9 @@ func TestKeeperMovesNightsWithoutAgreement(t *testing.T) {
 				m.Lead.Do(bookings.ConfirmBooking{Booking: id})
 			}
 			change := m.Host.Do(bookings.ProposeChange{Booking: id, Dates: m.Stay(80, 28)}).Began[0]
-			m.Host.Write(core.Draft{Subject: m.RoomInner, Fact: &core.ChangeAnswered{Change: change, Agree: true}})
-			ref := m.Host.Write(core.Draft{Subject: m.RoomInner, Fact: &core.KeeperChanged{Change: change, Booking: id, Dates: m.Stay(80, 28)}})[0]
-			expect.Equal(t, fixture.VerdictOn(m.World, m.RoomInner, ref).Why, "not_agreed")
+			m.Host.Write(core.Draft{Subject: m.RoomID, Fact: &core.ChangeAnswered{Change: change, Agree: true}})
+			ref := m.Host.Write(core.Draft{Subject: m.RoomID, Fact: &core.KeeperChanged{Change: change, Booking: id, Dates: m.Stay(80, 28)}})[0]
+			expect.Equal(t, fixture.VerdictOn(m.World, m.RoomID, ref).Why, "not_agreed")
 			if b := m.Booking(id); b.State != core.StateConflict || b.Dates != m.Dates || b.Week != 11000 {
 				t.Errorf("moved by the keeper alone it is %v for %v", b.State, b.Dates)
 			}
@@ -158,7 +158,7 @@ func TestRevocationKeepsAChangeInEffect(t *testing.T) {
 	id := m.Booked()
 	longer := core.Range{From: m.Dates.From, To: m.Dates.To + 14}
 	m.Host.Do(bookings.ProposeChange{Booking: id, Dates: longer})
-	last := m.Room(m.RoomInner).Bookings[0].Trail // the lead's confirmation is good
+	last := m.Room(m.RoomID).Bookings[0].Trail // the lead's confirmation is good
 	m.Lead.Do(bookings.AnswerChange{Booking: id, Agree: true})
 	m.Founder.Write(core.Draft{Subject: m.System().ID, Fact: &core.MemberRevoked{Device: m.Lead.ID, LastGood: last[2].Ref.Seq}})
 	if b := m.Booking(id); b.Dates != longer || b.Held != longer || b.State != core.StateConfirmed {

@@ -2,13 +2,12 @@ package bookings
 
 import (
 	"slices"
-	"strings"
 
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/guests"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/rooms"
-	"settle.example/settle/marketplace/volunteers"
 )
 
 // BookingOf returns a booking with its room.
@@ -49,74 +48,6 @@ func OnSide(v command.View, id core.ID, side core.Side) (*core.Room, *core.Booki
 	return r, b, nil
 }
 
-// refuse returns stateError with a suggestion of what to do instead.
-func refuse(v command.View, b *core.Booking, r *core.Room) *core.Error {
-	now := core.InstantOf(v.Now())
-	e := stateError(b, now)
-	_, guest := r.Sides(v.System(), b, v.Actor(), now.Date())
-	ahead := core.Range{max(b.Dates.From, now.Date()), b.Dates.To}
-	switch state := b.StateAt(now); {
-	case state == core.StateDraft:
-		return command.Instead(v, e, command.Way{Label: "Send request", Say: "Send the request first.", Do: RequestBooking{Booking: b.ID}})
-	case state == core.StateRequested && b.Answered():
-		if cover := rooms.CoverWay(v, r); cover.Do != nil || cover.Open {
-			cover.Say = strings.TrimSpace("The host has agreed, but the nights are not held yet. " + cover.Say)
-			return command.Instead(v, e, cover)
-		}
-		return command.Instead(v, e, command.Way{Say: "The host has agreed. Wait for the computer that manages the room’s calendar to connect.", Open: true})
-	case state == core.StateRequested:
-		return command.Instead(v, e, command.Way{Say: "The host needs to answer first.", Open: true})
-	case state.Open() || state == core.StateCompleted || state == core.StateMoved && guest || ahead.Nights() <= 0:
-		return e
-	case !guest:
-		return command.Instead(v, e, command.Way{Say: "The guest’s lead can request the room again.", Open: true})
-	}
-	another := FindRoom("Find another room", b.Guests(), ahead)
-	another.Say = "Request another room."
-	again := command.Way{Label: "Request again", Say: "Request the room again.", Do: RequestBooking{Room: r.ID, Arrivals: b.Guests(), Dates: ahead}}
-	if b.IsCalledOff() { // a plain request would lose its terms
-		again = command.Way{Label: "Correct this booking", Say: "If that was a mistake, reinstate it.", Do: CorrectBooking{Booking: b.ID, Reinstate: true}}
-	}
-	return command.Instead(v, e, again, another)
-}
-
-// endings returns the ways to end a booking. Its state decides which of them is allowed.
-func endings(b *core.Booking, why core.Reason) []command.Way {
-	return []command.Way{
-		{Label: "Cancel booking", Say: "Cancel the booking instead.", Do: CancelBooking{Booking: b.ID, Reason: why}},
-		{Label: "Withdraw request", Say: "Withdraw the request instead.", Do: WithdrawBooking{Booking: b.ID}},
-		{Label: "Decline request", Say: "Decline the request instead.", Do: DeclineBooking{Booking: b.ID, Reason: why}},
-	}
-}
-
-// RefuseEnd returns a refusal that suggests the allowed way to end the booking.
-func RefuseEnd(v command.View, b *core.Booking, why core.Reason) *core.Error {
-	if b.ArrivedOn.IsZero() || !b.LeftOn.IsZero() || b.State == core.StateConflict {
-		return command.Instead(v, stateError(b, core.InstantOf(v.Now())), endings(b, why)...)
-	}
-	// The arrival may only have been assumed, and a departure would keep its rent.
-	refusal := core.Errorf(core.Refused, "The guest is recorded as arriving on %s. If they never came, use “Change” to "+
-		"undo the arrival, then try again.", b.ArrivedOn.Long())
-	if NeverCame(why) {
-		return command.Offering(v, refusal, CorrectionWay(b.ID))
-	}
-	return command.Instead(v, refusal, command.Way{Label: "Record departure", Say: "Otherwise, record the date they leave.", Do: MarkLeft{Booking: b.ID}})
-}
-
-// stateError returns the refusal for a command that the booking's state does not allow.
-func stateError(b *core.Booking, now core.Instant) *core.Error {
-	switch state := b.StateAt(now); {
-	case state == core.StateExpired && b.State == core.StateRequested:
-		return core.Errorf(core.Refused, "The host did not answer by %s, so the request has expired.", b.Facts.Deadline)
-	case state == core.StateExpired && b.State == core.StateAccepted:
-		return core.Errorf(core.Refused, "The booking was not confirmed by %s, so it has expired.", b.ConfirmBy)
-	case state == core.StateDraft:
-		return core.Errorf(core.Refused, "This request has not been sent yet.")
-	default: // the host may be the one who reads it
-		return core.Errorf(core.Refused, "You cannot do this now because the booking’s status is “%s”.", state.ForHost(b.Dates, b.LeftOn).Label())
-	}
-}
-
 // WithdrawBooking withdraws a draft or request, even if it is accepted but not yet confirmed.
 type WithdrawBooking struct {
 	Booking core.ID
@@ -152,7 +83,7 @@ func (c DeclineBooking) Decide(v command.View) ([]core.Draft, error) {
 	if b.StateAt(now) != core.StateRequested {
 		return nil, RefuseEnd(v, b, c.Reason)
 	}
-	if err := volunteers.RefuseAnswerFor(v, r.Facts.Host); err != nil {
+	if err := members.RefuseAnswerFor(v, r.Facts.Host); err != nil {
 		return nil, err
 	}
 	declined := core.Draft{Subject: r.ID, Fact: &core.BookingDeclined{Booking: b.ID, Reason: c.Reason}}
@@ -168,7 +99,7 @@ func (c DeclineBooking) Decide(v command.View) ([]core.Draft, error) {
 type AcceptBooking struct {
 	Booking core.ID
 	Via     core.Via // ViaPhone where the host told the person who records it
-	// OnlyIfRead refuses while the host cannot read the guest's details. See [command.AwaitsBriefing].
+	// OnlyIfRead refuses while the host cannot read the guest's details. See [AwaitsBriefing].
 	OnlyIfRead bool
 }
 
@@ -178,7 +109,7 @@ func (c AcceptBooking) Decide(v command.View) ([]core.Draft, error) {
 	if err != nil {
 		return nil, err
 	}
-	if err := volunteers.RefuseAnswerFor(v, r.Facts.Host); err != nil {
+	if err := members.RefuseAnswerFor(v, r.Facts.Host); err != nil {
 		return nil, err
 	}
 	awaited, err := AwaitsOwnAnswer(v, r, b)
@@ -190,18 +121,18 @@ func (c AcceptBooking) Decide(v command.View) ([]core.Draft, error) {
 	case awaited && actor.Person == r.Facts.Host:
 		return acceptInPerson(v, r, b)
 	case b.StateAt(now) != core.StateRequested:
-		return nil, refuse(v, b, r)
+		return nil, refuseInState(v, b, r)
 	case !b.Consent.IsZero():
-		return nil, command.Offering(v, core.Errorf(core.Refused, "This request has already been accepted. The nights will be held when the computer "+
+		return nil, command.AttachWay(v, core.Errorf(core.Refused, "This request has already been accepted. The nights will be held when the computer "+
 			"that manages this room’s calendar connects."), rooms.KeeperWays(v, r)...)
-	case b.Waits:
+	case b.AcceptanceWaits:
 		return nil, core.Errorf(core.Refused, "This request has already been accepted, but this computer is not up to date. "+
 			"Connect to the other computers, then check again.")
 	case r.NeedsNewer:
 		return nil, core.Errorf(core.Refused, "This room’s details were changed using a newer version of Settle. "+
 			"Install the latest version, then accept the request.")
 	}
-	if err := command.RefuseUnread(v, r, b); c.OnlyIfRead && err != nil {
+	if err := refuseUnread(v, r, b); c.OnlyIfRead && err != nil {
 		return nil, err
 	}
 	by := actor.Person
@@ -217,20 +148,20 @@ func (c AcceptBooking) Decide(v command.View) ([]core.Draft, error) {
 	if err != nil {
 		return nil, err
 	}
-	if err := Placing(r, b, b.Facts.Dates).refuse(v, rooms.Accepting); err != nil {
+	if err := Placing(r, b, b.Facts.Dates).refuse(v, rooms.WhenAccepting); err != nil {
 		return nil, err
 	}
 	private, err := rooms.WayIn(v, r, b.Facts.GuestOrg)
 	if err != nil {
 		return nil, err
 	}
-	d := core.Draft{Subject: r.ID, Private: private, DeleteAfter: min(b.Facts.Dates.To+command.BookingKept, core.MaxDate)}
+	d := core.Draft{Subject: r.ID, Private: private, DeleteAfter: min(b.Facts.Dates.To+core.BookingKept, core.MaxDate)}
 	if !rooms.KeptBy(r, actor.Device) {
 		d.Fact = &core.BookingConsented{Booking: b.ID, Via: c.Via}
-		return rooms.KeptAlive(v, r, []core.Draft{d}), nil
+		return rooms.WithReconfirmation(v, r, []core.Draft{d}), nil
 	}
 	d.Fact = &core.KeeperAccepted{Booking: b.ID, By: by, Via: c.Via, Deadline: command.AnswerBy(now, neededBy(b)), Dates: b.Facts.Dates}
-	return rooms.KeptAlive(v, r, append(rooms.ReleaseLost(r, lost, []core.Range{b.Facts.Dates}), d)), nil
+	return rooms.WithReconfirmation(v, r, append(rooms.ReleaseLost(r, lost, []core.Range{b.Facts.Dates}), d)), nil
 }
 
 // ConfirmBooking is the lead's confirmation of an accepted booking, after which the address is shown. It works offline.
@@ -248,12 +179,12 @@ func (c ConfirmBooking) Decide(v command.View) ([]core.Draft, error) {
 	}
 	now := core.InstantOf(v.Now())
 	if b.StateAt(now) != core.StateAccepted {
-		return nil, refuse(v, b, r)
+		return nil, refuseInState(v, b, r)
 	}
 	if err := checkSendGuests(v, r, b); err != nil {
 		return nil, err
 	}
-	drafts := []core.Draft{guests.Confirmation(v, r, b)}
+	drafts := []core.Draft{guests.ConfirmationDraft(v, r, b)}
 	if continues(r, b) { // the guest is already there
 		drafts = append(drafts, core.Draft{Subject: r.ID, Fact: &core.BookingArrivedOn{Booking: b.ID, On: b.Dates.From}})
 	}
@@ -263,16 +194,16 @@ func (c ConfirmBooking) Decide(v command.View) ([]core.Draft, error) {
 			return nil, err
 		}
 		if elsewhere != nil && elsewhere.ArrivalOverdue(now.Date()) {
-			return nil, command.Offering(v, core.Errorf(core.Refused, "This guest has another room from %s, but their arrival there has not been recorded. "+
+			return nil, command.AttachWay(v, core.Errorf(core.Refused, "This guest has another room from %s, but their arrival there has not been recorded. "+
 				"If they moved in, record that arrival first. If not, record their move on that booking.", elsewhere.Dates), arrivalWay(v, elsewhere))
 		}
 		if elsewhere != nil && elsewhere.State == core.StateConfirmed && IsSharedBy(elsewhere, person) {
-			return nil, command.Offering(v, core.Errorf(core.Refused, "This guest is still on a shared booking from %s. Record their move on that booking first.",
+			return nil, command.AttachWay(v, core.Errorf(core.Refused, "This guest is still on a shared booking from %s. Record their move on that booking first.",
 				elsewhere.WholeStay()), command.Way{Label: "Record move", Do: MoveBooking{Booking: elsewhere.ID, To: b.ID}})
 		}
 		if elsewhere != nil && elsewhere.State == core.StateConfirmed {
 			if old, _ := replaced(v, b); old != nil && old.ID == elsewhere.ID {
-				return nil, command.Offering(v, core.Errorf(core.Refused, "The booking that this one replaces is still confirmed from %s. End or shorten it first.",
+				return nil, command.AttachWay(v, core.Errorf(core.Refused, "The booking that this one replaces is still confirmed from %s. End or shorten it first.",
 					old.Dates), WaysToMove(v, old, b)...)
 			}
 			return nil, core.Errorf(core.Refused, "This guest already has a confirmed booking for another room from %s. "+
@@ -324,16 +255,16 @@ func mayBeOccupiedBy(v command.View, b *core.Booking, guest core.ID) (bool, erro
 
 // arrivalWay records that the guests came when they probably did.
 func arrivalWay(v command.View, b *core.Booking) command.Way {
-	return command.Way{Label: "Record arrival", Do: MarkArrived{Booking: b.ID, On: BookingProbableFirstNight(v, b)}}
+	return command.Way{Label: "Record arrival", Do: MarkArrived{Booking: b.ID, On: firstNightDate(v, b)}}
 }
 
 // checkSendGuests checks the room of a booking that is being confirmed, or that guests are moving to. A booking that is
 // already confirmed no longer needs an approved host.
 func checkSendGuests(v command.View, r *core.Room, b *core.Booking) error {
 	if guests.BedOf(r, v.System(), b).Out != command.CauseNone {
-		return command.Instead(v, core.Errorf(core.Refused, "This room is not available because it has been suspended or its host has left."), FindRoom("Find another room", b.Guests(), b.Dates))
+		return command.SuggestInstead(v, core.Errorf(core.Refused, "This room is not available because it has been suspended or its host has left."), FindRoomWay("Find another room", b.Guests(), b.Dates))
 	}
-	return Placing(r, b, b.Dates).refuse(v, rooms.MovingIn|rooms.Confirming.If(b.State == core.StateAccepted))
+	return Placing(r, b, b.Dates).refuse(v, rooms.WhenMovingIn|rooms.WhenConfirming.If(b.State == core.StateAccepted))
 }
 
 // ReleaseBooking lets the host free the nights of an acceptance that was not confirmed in time. If a timely
@@ -354,11 +285,11 @@ func (c ReleaseBooking) Decide(v command.View) ([]core.Draft, error) {
 			"If you want to cancel the booking before then, you must give a reason.", b.ConfirmBy)
 	}
 	if b.State != core.StateAccepted || b.Held.Nights() <= 0 {
-		return nil, refuse(v, b, r)
+		return nil, refuseInState(v, b, r)
 	}
 	d := core.Draft{Subject: r.ID, Fact: &core.KeeperReleased{Booking: b.ID}}
 	if r.Keeper != v.Actor().Device || !r.Kept.Begun {
-		d.Fact = &core.BookingCancelled{Booking: b.ID, Side: core.SideHost, Notice: notice(b, now), Unconfirmed: true}
+		d.Fact = &core.BookingCancelled{Booking: b.ID, Side: core.SideHost, Notice: daysOfNotice(b, now), Unconfirmed: true}
 	}
 	return []core.Draft{d}, nil
 }
@@ -389,11 +320,11 @@ func (c CancelBooking) Decide(v command.View) ([]core.Draft, error) {
 	default:
 		return nil, RefuseEnd(v, b, c.Reason)
 	}
-	return []core.Draft{{Subject: r.ID, Fact: &core.BookingCancelled{Booking: b.ID, Side: c.Side, Reason: c.Reason, Notice: notice(b, now)}}}, nil
+	return []core.Draft{{Subject: r.ID, Fact: &core.BookingCancelled{Booking: b.ID, Side: c.Side, Reason: c.Reason, Notice: daysOfNotice(b, now)}}}, nil
 }
 
-// notice returns the days left before the first night.
-func notice(b *core.Booking, now core.Instant) int { return max(0, int(b.Dates.From-now.Date())) }
+// daysOfNotice returns the days left before the first night.
+func daysOfNotice(b *core.Booking, now core.Instant) int { return max(0, int(b.Dates.From-now.Date())) }
 
 // MarkNoShow says that the guest did not come.
 type MarkNoShow struct {
@@ -411,7 +342,7 @@ func (c MarkNoShow) Decide(v command.View) ([]core.Draft, error) {
 	case b.StateAt(now) == core.StateArrived:
 		return nil, RefuseEnd(v, b, core.ReasonArrivalCancelled)
 	case b.StateAt(now) != core.StateConfirmed:
-		return nil, refuse(v, b, r)
+		return nil, refuseInState(v, b, r)
 	case now.Date() < b.Dates.From:
 		return nil, core.Errorf(core.Refused, "It is too early to record that the guest did not arrive. "+
 			"Wait until the first night (%s), or cancel the booking now.", b.Dates.From.Long())
@@ -453,7 +384,7 @@ func (c MoveBooking) Decide(v command.View) ([]core.Draft, error) {
 	case core.StateRequested:
 		return nil, core.Errorf(core.Refused, "The host has not accepted the request for the new room yet. Wait for them to accept it.")
 	default:
-		return nil, refuse(v, to, other)
+		return nil, refuseInState(v, to, other)
 	}
 	movers := slices.DeleteFunc(slices.Clone(b.Guests()), func(id core.ID) bool { return !slices.Contains(to.Guests(), id) })
 	switch {
@@ -477,7 +408,7 @@ func (c MoveBooking) Decide(v command.View) ([]core.Draft, error) {
 			c.On = to.Dates.From
 		}
 	default:
-		return nil, refuse(v, b, r)
+		return nil, refuseInState(v, b, r)
 	}
 	return []core.Draft{{Subject: r.ID, Fact: &core.BookingMovedTo{Booking: b.ID, To: to.ID, On: c.On}}}, nil
 }
@@ -487,50 +418,15 @@ func NeverCame(r core.Reason) bool {
 	return r == core.ReasonArrivalCancelled || r == core.ReasonAddedByMistake
 }
 
-// FindRoom returns the way that opens a search for a room for some people.
-func FindRoom(label string, people []core.ID, dates core.Range) command.Way {
-	return command.Way{Label: label, Do: RequestBooking{Arrivals: people, Dates: dates}, Open: true}
-}
-
-// BookingProbableFirstNight returns the date of [BookingFirstNight].
-func BookingProbableFirstNight(v command.View, b *core.Booking) core.Date {
-	return BookingFirstNight(v, b).On
-}
-
-// LostDue releases lost requests whose nights are wanted: by a request to open them, or by a consent or claim for
-// another guest.
-func LostDue(v command.View, r *core.Room) []core.Draft {
-	if len(r.Unasked) == 0 || r.NeedsNewer {
-		return nil
-	}
-	v = &rooms.LostCache{View: v, RoomInner: r}
-	var nights []core.Range
-	for _, a := range r.Asks {
-		if a.Open {
-			nights = append(nights, a.Ranges...)
-		}
-	}
-	for _, b := range r.Bookings {
-		if b.State == core.StateRequested && (!b.Claim.IsZero() || !b.Consent.IsZero() && b.AcceptedAt.IsZero()) && !b.Waits {
-			if _, err := checkFreed(v, r, b); err != nil {
-				continue
-			}
-			nights = append(nights, b.Facts.Dates)
-		}
-	}
-	lost, _ := rooms.LostIn(v, r, nights)
-	return rooms.ReleaseLost(r, lost, nights)
-}
-
 // checkFreed refuses a request whose nights are taken, unless they are held for lost requests. It returns those.
 func checkFreed(v command.View, r *core.Room, request *core.Booking) (lost []core.Unasked, err error) {
 	dates := request.Facts.Dates
 	if r.FreeBut(dates, request.ID) || len(r.Unasked) == 0 {
 		return nil, Placing(r, request, dates).refuse(v, rooms.Taken|rooms.NoGap)
 	}
-	lost, late := rooms.LostIn(v, r, []core.Range{dates})
+	lost, late := rooms.LostRequestsIn(v, r, []core.Range{dates})
 	if late.Nights() > 0 {
-		return nil, rooms.ErrLate(late)
+		return nil, rooms.RefuseLateRequest(late)
 	}
 	var held []core.Range
 	for _, u := range lost {
@@ -538,7 +434,7 @@ func checkFreed(v command.View, r *core.Room, request *core.Booking) (lost []cor
 	}
 	without := *r
 	without.Blocks = nil
-	for _, b := range core.SubtractRanges(rooms.Blocked(r), core.JoinRanges(held)) {
+	for _, b := range core.SubtractRanges(rooms.BlockedNights(r), core.JoinRanges(held)) {
 		without.Blocks = append(without.Blocks, core.Block{b})
 	}
 	return lost, Placing(&without, request, dates).refuse(v, rooms.Taken|rooms.NoGap)

@@ -22,7 +22,7 @@ func TestALeadHasThreeWorkingDaysToConfirm(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			m, from := fixture.NewMarket(t), core.NewDate(2027, time.January, 11)
 			m.SetNow(c.yes)
-			id := m.Lead.Request(m.RoomInner, m.ArrivalInner, core.Range{From: from, To: from + 20})
+			id := m.Lead.Request(m.RoomID, m.ArrivalID, core.Range{From: from, To: from + 20})
 			m.Host.Do(bookings.AcceptBooking{Booking: id})
 			expect.Equal(t, m.Booking(id).ConfirmBy, core.InstantOf(c.by))
 		})

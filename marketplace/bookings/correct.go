@@ -6,7 +6,7 @@ import (
 
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/volunteers"
+	"settle.example/settle/marketplace/members"
 )
 
 // CorrectBooking puts a slip right, all at once or not at all. Zero values stay as they are. It is made of the ordinary
@@ -127,7 +127,7 @@ func (x *correcting) check(r *core.Room) error {
 		return core.Errorf(core.NotAllowed, "Only a lead at %s or a coordinator can record that this host has agreed. "+
 			"Make the correction without --agreed, and Settle will ask or tell the host.", command.OrgLabel(r.Facts.HostOrg))
 	}
-	return volunteers.RefuseAnswerFor(x.batch, r.Facts.Host)
+	return members.RefuseAnswerFor(x.batch, r.Facts.Host)
 }
 
 func (x *correcting) remove(r *core.Room, b *core.Booking) error {
@@ -301,13 +301,6 @@ func (c CorrectBooking) PreviewAfter(v command.View, first ...command.Command) (
 		}
 	}
 	return b, x.batch.Drafts, nil
-}
-
-// Counted returns the nights that the booking stands for, as slept or else as booked, and their rent.
-func Counted(b *core.Booking, now core.Instant) (core.Range, core.Pence) {
-	nights := NightsInUse(b, now)
-	s := Stay{Week: b.Week, Earlier: b.Earlier, Paid: nights}
-	return nights, s.Rent()
 }
 
 // TakeBack ends a booking so that none of its nights count.

@@ -64,7 +64,7 @@ func (x *correcting) requestAgain(v command.View, r *core.Room, old *core.Bookin
 	} else if !command.IsRefusal(err) {
 		return nil, err
 	}
-	waived := rooms.Waivable | rooms.Untold
+	waived := rooms.WaivableFindings | rooms.Untold
 	if !old.AcceptedAt.IsZero() {
 		waived |= rooms.TooLong | rooms.NotLive.If(r.State == core.RoomPaused || r.State == core.RoomLive)
 	}

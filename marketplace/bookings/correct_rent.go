@@ -6,8 +6,8 @@ import (
 
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/rooms"
-	"settle.example/settle/marketplace/volunteers"
 )
 
 // repricingTime is how long a corrected rent waits for its answer. No bed depends on it, and a past host may be slow.
@@ -17,10 +17,10 @@ const repricingTime = core.Instant(14 * 24 * 60 * 60)
 func repricing(v command.View, r *core.Room, b *core.Booking, side core.Side, week core.Pence, from core.Date) ([]core.Draft, error) {
 	now := core.InstantOf(v.Now())
 	if b.ArrivedOn.IsZero() && !b.StateAt(now).In(core.StateAccepted, core.StateConfirmed) {
-		return nil, refuse(v, b, r)
+		return nil, refuseInState(v, b, r)
 	}
 	if side == core.SideHost {
-		if err := volunteers.RefuseAnswerFor(v, r.Facts.Host); err != nil {
+		if err := members.RefuseAnswerFor(v, r.Facts.Host); err != nil {
 			return nil, err
 		}
 	}
@@ -30,7 +30,7 @@ func repricing(v command.View, r *core.Room, b *core.Booking, side core.Side, we
 	}
 	facts := r.Facts
 	facts.Area, facts.Included = b.Area, b.Included
-	policy, err := checkRentThen(v, week, &facts, max(from, Days(b).Paid.From))
+	policy, err := checkRentThen(v, week, &facts, max(from, StayDaysOf(b).Paid.From))
 	if err != nil {
 		return nil, err
 	}
@@ -55,7 +55,7 @@ func canChangeRent(r *core.Room, b *core.Booking, week core.Pence) bool {
 
 // costs reports whether every night from one on has this rent, and will keep it.
 func costs(b *core.Booking, week core.Pence, from core.Date) bool {
-	differs := func(r core.EarlierRent) bool { return r.Week != week && r.Until > max(from, Days(b).Paid.From) }
+	differs := func(r core.EarlierRent) bool { return r.Week != week && r.Until > max(from, StayDaysOf(b).Paid.From) }
 	willDiffer := func(c core.BookingChange) bool { return c.State == core.ChangeAgreed && c.Facts.Week != week }
 	return b.Week == week && !slices.ContainsFunc(b.Earlier, differs) && !slices.ContainsFunc(b.Changes, willDiffer)
 }

@@ -19,9 +19,9 @@ type FirstNight struct {
 	BeforeWork bool // a guest is in the UK, and only their first working day is known
 }
 
-// firstToLand returns the earliest landing. It is zero if there are no guests.
-func firstToLand(guests []core.Due) (lands core.Instant) {
-	for i, g := range guests {
+// FirstToLand returns the earliest landing. It is zero if there are no guests.
+func FirstToLand(dues []core.Due) (lands core.Instant) {
+	for i, g := range dues {
 		if i == 0 || g.At < lands {
 			lands = g.At
 		}
@@ -29,18 +29,18 @@ func firstToLand(guests []core.Due) (lands core.Instant) {
 	return lands
 }
 
-// MarketplaceFirstNightOf decides whether a landing has moved the first night. The first guest to come decides for a shared room.
-func MarketplaceFirstNightOf(booked core.Range, theGuests []core.Due) FirstNight {
-	lands := firstToLand(theGuests)
-	first := FirstNight{On: booked.From, AtDoor: DayAtDoor(booked.From, lands)}
-	first.BeforeWork = slices.ContainsFunc(theGuests, func(g core.Due) bool { return g.ForWork })
+// FirstNightFromDues decides whether a landing has moved the first night. The first guest to come decides for a shared room.
+func FirstNightFromDues(booked core.Range, dues []core.Due) FirstNight {
+	lands := FirstToLand(dues)
+	first := FirstNight{On: booked.From, AtDoor: dayAtDoor(booked.From, lands)}
+	first.BeforeWork = slices.ContainsFunc(dues, func(g core.Due) bool { return g.ForWork })
 	if !core.LandsLate(booked.From, lands) {
 		if !first.BeforeWork {
 			first.AtDoor = max(booked.From, lands.Date())
 		}
 		return first
 	}
-	first.Kept = slices.ContainsFunc(theGuests, func(g core.Due) bool { return g.Kept && g.At.Date() == lands.Date() })
+	first.Kept = slices.ContainsFunc(dues, func(g core.Due) bool { return g.Kept && g.At.Date() == lands.Date() })
 	if first.BeforeWork {
 		return first
 	}
@@ -54,18 +54,18 @@ func MarketplaceFirstNightOf(booked core.Range, theGuests []core.Due) FirstNight
 	return first
 }
 
-// FirstNightOf returns the first night of some guests' booking.
-func FirstNightOf(booked core.Range, guests ...*core.Arrival) FirstNight {
+// FirstNightOfGuests returns the first night of some guests' booking.
+func FirstNightOfGuests(booked core.Range, guests ...*core.Arrival) FirstNight {
 	all := make([]core.Due, len(guests))
 	for i, a := range guests {
 		all[i] = a.Due()
 	}
-	return MarketplaceFirstNightOf(booked, all)
+	return FirstNightFromDues(booked, all)
 }
 
-// BookingFirstNight is as booked if a guest's record cannot be read.
-func BookingFirstNight(v command.View, b *core.Booking) FirstNight {
-	return MarketplaceFirstNightOf(b.Dates, readDues(v, b))
+// FirstNightOf is as booked if a guest's record cannot be read.
+func FirstNightOf(v command.View, b *core.Booking) FirstNight {
+	return FirstNightFromDues(b.Dates, readDues(v, b))
 }
 
 func readDues(v command.View, b *core.Booking) (all []core.Due) {
@@ -84,7 +84,7 @@ func (f FirstNight) DayAtDoor(night core.Date, lands core.Instant) core.Date {
 	if night == f.On {
 		return f.AtDoor
 	}
-	return DayAtDoor(night, lands)
+	return dayAtDoor(night, lands)
 }
 
 // ForHost says when rent starts. It is empty if the guest comes on the first night.
@@ -108,5 +108,23 @@ func (f FirstNight) AsAgreed() string {
 
 // ProbableFirstNight returns the [FirstNight] that follows from a booking's earliest landing, if nobody has kept its dates.
 func ProbableFirstNight(booked core.Range, lands core.Instant) core.Date {
-	return MarketplaceFirstNightOf(booked, []core.Due{{At: lands}}).On
+	return FirstNightFromDues(booked, []core.Due{{At: lands}}).On
+}
+
+// dayAtDoor returns the date on which a guest reaches their room. After midnight, that is the day after their first night.
+func dayAtDoor(firstNight core.Date, lands core.Instant) core.Date {
+	if guests.NightOf(lands) == firstNight {
+		return lands.Date()
+	}
+	return firstNight
+}
+
+// firstNightDate returns the date of [FirstNightOf].
+func firstNightDate(v command.View, b *core.Booking) core.Date {
+	return FirstNightOf(v, b).On
+}
+
+// FirstLanding returns when the first of the booking's guests lands. It is zero if a record cannot be read.
+func FirstLanding(v command.View, b *core.Booking) (first core.Instant) {
+	return FirstToLand(readDues(v, b))
 }

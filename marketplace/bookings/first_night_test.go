@@ -30,6 +30,6 @@ func TestWhenALandingMovesTheFirstNight(t *testing.T) {
 		"a sharer is on time":          {[]*core.Arrival{lands(7), lands(0)}, asBooked},
 		"only kept for a later sharer": {[]*core.Arrival{lands(7, 7), lands(3)}, bookings.FirstNight{On: from + 3, AtDoor: from + 3, Undecided: true}},
 	} {
-		expect.Equal(t, bookings.FirstNightOf(core.Range{From: from, To: from + 28}, c.guests...), c.want, name)
+		expect.Equal(t, bookings.FirstNightOfGuests(core.Range{From: from, To: from + 28}, c.guests...), c.want, name)
 	}
 }

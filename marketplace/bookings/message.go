@@ -6,6 +6,8 @@ import (
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/rooms"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 // ReadMessages records that the user has seen a booking's messages. It leaves out any that this computer cannot open.
@@ -36,9 +38,9 @@ func (c ReadMessages) Decide(v command.View) (drafts []core.Draft, _ error) {
 	return drafts, nil
 }
 
-// roomReadersOf returns the sides that are told of a person's message. A coordinator from another trust does not speak for
+// sidesToTell returns the sides that are told of a person's message. A coordinator from another trust does not speak for
 // the guest's lead, so that lead is told too. The leads who manage both sides need no telling.
-func roomReadersOf(r *core.Room, sys *core.System, b *core.Booking, writer core.Actor, on core.Date) (sides []core.Side) {
+func sidesToTell(r *core.Room, sys *core.System, b *core.Booking, writer core.Actor, on core.Date) (sides []core.Side) {
 	from := r.SideOf(sys, b, writer, on)
 	oneTeam := r.Facts.Host.IsZero() && sys.StatesFor(r.Facts.HostOrg, b.Facts.GuestOrg, on)
 	outsider := writer.Person != b.Facts.Lead && !sys.StatesFor(writer.Org, b.Facts.GuestOrg, on) && writer.Roles.Has(core.RoleCoordinator)
@@ -63,7 +65,7 @@ func announce(v command.View, booking core.ID) (drafts []core.Draft, _ error) {
 		return nil, err
 	}
 	sys, me, today := v.System(), v.Actor(), core.DateOf(v.Now())
-	readers := roomReadersOf(r, sys, b, me, today)
+	readers := sidesToTell(r, sys, b, me, today)
 	for _, to := range readers {
 		drafts = append(drafts, core.Draft{Fact: &core.MessageSent{Booking: booking, To: to, Letter: v.Next(0)}})
 	}
@@ -74,4 +76,52 @@ func announce(v command.View, booking core.ID) (drafts []core.Draft, _ error) {
 		}
 	}
 	return drafts, nil
+}
+
+// WriteLetter sends a message about a booking or pairing to its other side. The letter has no plain content. For a
+// booking, a [core.MessageSent] follows it.
+type WriteLetter struct {
+	About core.ID // a booking or a pairing
+	Text  string
+}
+
+// Decide implements [command.Command].
+func (c WriteLetter) Decide(v command.View) ([]core.Draft, error) {
+	text, err := command.TidyRequired("message", c.Text, members.MaxLetter)
+	if err != nil {
+		return nil, err
+	}
+	to, err := letterReaders(v, c.About)
+	if err != nil {
+		return nil, err
+	}
+	announced, err := announce(v, c.About)
+	if err != nil {
+		return nil, err
+	}
+	return append([]core.Draft{{
+		Fact: &core.LetterWritten{},
+		Private: core.Private{Seal: []core.Seal{{Class: core.ClassB, To: to, Fields: map[core.Field]string{
+			core.FieldLetterKind: members.LetterMessage, core.FieldLetterAbout: c.About.String(), core.FieldLetterText: text,
+		}}}},
+		DeleteAfter: members.LetterKeptUntil(core.DateOf(v.Now())),
+	}}, announced...), nil
+}
+
+// letterReaders returns the two sides of a booking or a pairing, of which the actor is one.
+func letterReaders(v command.View, about core.ID) ([]core.Audience, error) {
+	r, b, err := OnSide(v, about, core.SideNone)
+	if err == nil {
+		return rooms.BothSides(r, b.Facts.GuestOrg), nil
+	}
+	if core.CodeOf(err) != core.NotFound {
+		return nil, err
+	}
+	o, p, err := volunteers.PartyTo(v, about)
+	if err != nil {
+		return nil, err
+	}
+	return []core.Audience{
+		{Ring: core.RingPerson, Person: o.Facts.Volunteer}, {Ring: core.RingLeads, Org: p.Facts.GuestOrg}, {Ring: core.RingRecovery, Org: p.Facts.GuestOrg},
+	}, nil
 }

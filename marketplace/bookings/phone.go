@@ -81,7 +81,7 @@ func (c BookByPhone) request(batch *command.BatchView) (*core.Room, *core.Bookin
 		return nil, nil, err
 	}
 	placement := Placement{Room: r, Nights: c.Request.Dates}
-	if err := placement.refuse(batch, rooms.Past); err != nil { // a request would count those nights as slept
+	if err := placement.refuse(batch, rooms.FirstNightPast); err != nil { // a request would count those nights as slept
 		return nil, nil, err
 	}
 	if err := batch.Follow(r.ID); err != nil {
@@ -142,7 +142,7 @@ func (c BookByPhone) reasonToStop(v command.View, r *core.Room, b *core.Booking)
 			return "The guest has another booking for these nights, and its host will see if it ends. Check that booking before you confirm.", nil
 		}
 	}
-	return wordsOfRefusal(Placing(r, b, b.Dates).refuse(v, rooms.MovingIn|rooms.Confirming))
+	return wordsOfRefusal(Placing(r, b, b.Dates).refuse(v, rooms.WhenMovingIn|rooms.WhenConfirming))
 }
 
 // replaces returns the booking that the guest would leave, or nil. A batch cannot read its own [core.MovePlanned].

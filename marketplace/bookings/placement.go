@@ -32,8 +32,8 @@ type Party struct {
 type job struct{ employer, site string }
 
 // PartyOf returns the party of some arrivals.
-func PartyOf(theGuests ...*guests.ArrivalRow) (p Party) {
-	for _, g := range theGuests {
+func PartyOf(rows ...*guests.ArrivalRow) (p Party) {
+	for _, g := range rows {
 		p.add(g.Arrival, g.Needs, g.Personal.WomensRoom)
 		p.traceable = p.traceable || g.Traceable
 		p.reported = p.reported || g.Reported
@@ -46,8 +46,8 @@ func PartyOf(theGuests ...*guests.ArrivalRow) (p Party) {
 
 func (p *Party) add(arrival core.ID, needs core.Needs, womensRoom string) {
 	p.Arrivals, p.People, p.Needs = append(p.Arrivals, arrival), p.People+1, p.Needs|needs
-	p.hasMen = p.hasMen || womensRoom == rooms.WomensRoomNo
-	loneWoman := womensRoom == rooms.WomensRoomYes && needs.Heads(1) == 1 // the answer says nothing about her family
+	p.hasMen = p.hasMen || womensRoom == guests.WomensRoomNo
+	loneWoman := womensRoom == guests.WomensRoomYes && needs.Heads(1) == 1 // the answer says nothing about her family
 	p.mayHaveMen = p.mayHaveMen || p.hasMen || needs&core.NeedWomenOnly == 0 && !loneWoman
 }
 
@@ -64,7 +64,7 @@ type Placement struct {
 	Now    core.Instant
 	System *core.System // only needed for the findings in fit.Listing
 
-	Household   rooms.Notes
+	Household   rooms.HouseholdNotes
 	Clearance   command.Clearance
 	Avoided     []core.ID    // arrivals who reported the host, or had a safety incident with them
 	AwayUntil   core.Date    // the latest [core.Room.HostAwayUntil] of the host's rooms
@@ -83,27 +83,27 @@ type Placement struct {
 // Check returns which of the asked findings apply. It is pure, and is the only place that decides whether a room will do.
 func (p *Placement) Check(asked rooms.Findings) rooms.Findings {
 	found := p.checkHost() | p.checkSizeAndLength()
-	if asked.Has(rooms.Past | rooms.TooSoon) {
+	if asked.Has(rooms.FirstNightPast | rooms.TooSoon) {
 		ahead, notice := int(p.Nights.From-p.Now.Date()), p.Room.Facts.NoticeDays
-		found |= rooms.Past.If(ahead < 0) | rooms.TooSoon.If(notice > 0 && ahead < notice)
+		found |= rooms.FirstNightPast.If(ahead < 0) | rooms.TooSoon.If(notice > 0 && ahead < notice)
 	}
-	if asked.Has(rooms.Listing) {
+	if asked.Has(rooms.ListingFindings) {
 		found |= p.checkListing()
 	}
-	if asked.Has(rooms.Calendar) {
+	if asked.Has(rooms.CalendarFindings) {
 		found |= rooms.Taken.If(!p.Room.FreeBut(p.Nights, p.booking)) | rooms.NoGap.If(p.tooClose() != nil) |
 			rooms.Reopening.If(p.reopening() != core.Range{}) | rooms.SameBed.If(core.OverlapsAny(p.twinNights, p.Nights))
 	}
-	if asked.Has(rooms.TurnedDown | rooms.Refusals | rooms.Requests) {
+	if asked.Has(rooms.TurnedDown | rooms.RefusalFindings | rooms.RequestFindings) {
 		found |= p.checkHistory(asked)
 	}
 	if asked.Has(rooms.NotLeft) {
 		found |= rooms.NotLeft.If(p.mayBeOccupied())
 	}
-	if asked.Has(rooms.Journey) {
-		found |= rooms.CheckJourney(p.Trip())
+	if asked.Has(rooms.JourneyFindings) {
+		found |= rooms.TripFindings(p.Trip())
 	}
-	if asked.Has(rooms.Questions | rooms.ToRead) {
+	if asked.Has(rooms.QuestionFindings | rooms.FindingsToRead) {
 		found |= p.checkQuestions()
 	}
 	return found & asked
@@ -270,7 +270,7 @@ func (p *Placement) newJourneys(v command.View, b *core.Booking) (all []command.
 	chosen := rooms.CommuteTo(&then, rooms.Workplace(ref, b.Facts.Site, b.Facts.GuestOrg).Code)
 	for _, job := range p.Party.jobs {
 		trip := rooms.TripTo(p.Room, rooms.Workplace(ref, job.site, job.employer))
-		if rooms.CheckJourney(trip) != 0 && trip.Answer != chosen {
+		if rooms.TripFindings(trip) != 0 && trip.CommuteAnswer != chosen {
 			key := fmt.Sprintf("journey %s %s %d", trip.Site, trip.By, trip.Minutes)
 			all = append(all, command.Objection{Cause: command.CauseChanged, Words: trip.Warning(), Key: key})
 		}
@@ -286,19 +286,19 @@ func (p *Placement) refuseUnreleased(v command.View) error {
 	for i, b := range room.Bookings {
 		if nights := b.Unreleased(); nights.Nights() > 0 {
 			shortened := *b
-			shortened.Held = core.Some(core.Range{b.Held.From, nights.From})
+			shortened.Held = core.RangeOrZero(core.Range{b.Held.From, nights.From})
 			room.Bookings[i] = &shortened
 		}
 	}
 	freed.Room = &room
-	if freed.Check(rooms.Calendar) != 0 {
+	if freed.Check(rooms.CalendarFindings) != 0 {
 		return nil
 	}
 	ways := []command.Way{{Say: "Try again when the computer that manages it has connected.", Open: true}}
 	if cover := rooms.CoverWay(v, p.Room); cover.Say != "" {
 		ways = slices.Insert(ways, 0, cover)
 	}
-	return command.Instead(v, core.Errorf(core.NotFree, "The booking for these nights has ended, but the room’s calendar has not been updated yet.").
+	return command.SuggestInstead(v, core.Errorf(core.NotFree, "The booking for these nights has ended, but the room’s calendar has not been updated yet.").
 		On("dates"), ways...)
 }
 

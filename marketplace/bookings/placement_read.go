@@ -13,10 +13,10 @@ import (
 
 // ReadParty returns the party of some arrivals, with their needs as far as this computer can read them.
 func ReadParty(v command.View, arrivals []core.ID) (Party, error) {
-	theGuests := make([]*guests.ArrivalRow, len(arrivals))
+	rows := make([]*guests.ArrivalRow, len(arrivals))
 	guards := v.Index().Safeguards()
 	for i, id := range arrivals {
-		theGuests[i] = &guests.ArrivalRow{Arrival: id}
+		rows[i] = &guests.ArrivalRow{Arrival: id}
 		a, err := v.Arrival(id)
 		if core.CodeOf(err) == core.NotFound {
 			continue
@@ -28,16 +28,16 @@ func ReadParty(v command.View, arrivals []core.ID) (Party, error) {
 		if err != nil {
 			return Party{}, err
 		}
-		theGuests[i].Needs, theGuests[i].Personal = a.Facts.Unsealed(opened).Needs, guests.PersonalOf(opened)
-		theGuests[i].Org, theGuests[i].Site = a.Facts.Org, a.Facts.Site
-		if theGuests[i].Traceable, err = guards.Traceable(v, id); err != nil {
+		rows[i].Needs, rows[i].Personal = a.Facts.Unsealed(opened).Needs, guests.PersonalOf(opened)
+		rows[i].Org, rows[i].Site = a.Facts.Org, a.Facts.Site
+		if rows[i].Traceable, err = guards.Traceable(v, id); err != nil {
 			return Party{}, err
 		}
-		if theGuests[i].Reported, err = guards.Reported(v, id); err != nil {
+		if rows[i].Reported, err = guards.Reported(v, id); err != nil {
 			return Party{}, err
 		}
 	}
-	return PartyOf(theGuests...), nil
+	return PartyOf(rows...), nil
 }
 
 // Placing asks whether the guests of one of the room's bookings can have some nights. It leaves out their needs.
@@ -52,7 +52,7 @@ func (p *Placement) refuse(v command.View, asked rooms.Findings) error {
 		return err
 	}
 	found := p.Check(asked)
-	if found.First().Has(rooms.Calendar) {
+	if found.First().Has(rooms.CalendarFindings) {
 		return cmp.Or(p.refuseUnreleased(v), p.Refusal(found))
 	}
 	return p.Refusal(found)
@@ -64,13 +64,13 @@ func (p *Placement) Read(v command.View, asked rooms.Findings) (err error) {
 	if p.Room.HostPerson() == v.Actor().Person { // the next host is never told, and can be a lead
 		p.Party.reported = false
 	}
-	if asked.Has(rooms.Clearance) {
+	if asked.Has(rooms.ClearanceFindings) {
 		p.Clearance, err = command.RoomClearance(v, p.Room)
 	}
-	if err == nil && (asked.Has(rooms.Questions|rooms.ToRead) || asked.Has(rooms.HasPets) && p.Party.Needs&core.NeedNoPets != 0) {
+	if err == nil && (asked.Has(rooms.QuestionFindings|rooms.FindingsToRead) || asked.Has(rooms.HasPets) && p.Party.Needs&core.NeedNoPets != 0) {
 		p.Household, err = rooms.ReadHousehold(v, p.Room)
 	}
-	if err == nil && asked.Has(rooms.Journey) {
+	if err == nil && asked.Has(rooms.JourneyFindings) {
 		err = p.readWorkplaces(v)
 	}
 	if err == nil && asked.Has(rooms.Avoided) {
@@ -91,7 +91,7 @@ func (p *Placement) Read(v command.View, asked rooms.Findings) (err error) {
 	if err == nil && asked.Has(rooms.SameBed) {
 		err = p.readTwins(v)
 	}
-	if err == nil && asked.Has(rooms.Lodgers) {
+	if err == nil && asked.Has(rooms.LodgerFindings) {
 		err = p.readLodgers(v)
 	}
 	return err
@@ -134,9 +134,9 @@ func (p *Placement) readLodgers(v command.View) error {
 	return err
 }
 
-// RoomDetailPlacement asks whether some guests can have the room. It has no System, because StateNow and Reprice already say
+// PlacementIn asks whether some guests can have the room. It has no System, because StateNow and Reprice already say
 // whether the room is offered.
-func RoomDetailPlacement(d *rooms.RoomDetail, nights core.Range, now core.Instant, guests ...*guests.ArrivalRow) *Placement {
+func PlacementIn(d *rooms.RoomDetail, nights core.Range, now core.Instant, guests ...*guests.ArrivalRow) *Placement {
 	p := &Placement{
 		Room: &d.Room, Party: PartyOf(guests...), Nights: nights, Now: now, Clearance: d.Clearance, Avoided: d.Avoided,
 		AwayUntil: max(d.AwayUntil, d.HostAwayUntil()), LodgerLimit: d.LodgerLimit, MaybeTaken: d.MaybeTaken, Household: d.Household,

@@ -52,7 +52,7 @@ func TestPlacementFindings(t *testing.T) {
 		want rooms.Findings
 	}{
 		{"tonight", func(p *Placement) { p.Nights.From = today }, 0},
-		{"last night", func(p *Placement) { p.Nights.From = today - 1 }, rooms.Past},
+		{"last night", func(p *Placement) { p.Nights.From = today - 1 }, rooms.FirstNightPast},
 		{"nights that a guest left early", func(p *Placement) { p.Untold = []command.UntoldNights{{Nights: core.Range{today, nights.From + 1}}} }, rooms.Untold},
 		{"the nights after those", func(p *Placement) { p.Untold = []command.UntoldNights{{Nights: core.Range{today, nights.From}}} }, 0},
 		{"stopped", func(p *Placement) { p.Clearance.Stopped = true }, rooms.Stopped},
@@ -103,7 +103,7 @@ func TestPlacementFindings(t *testing.T) {
 		{"no answer about a kitchen", needs(core.NeedHalalKitchen, 0, 0), rooms.AskKitchen | rooms.AskOther},
 		{"some kitchen", needs(core.NeedHalalKitchen, core.Kitchen, 0), rooms.AskOther},
 		{"a halal kitchen", needs(core.NeedHalalKitchen, core.HalalKitchen, 0), 0},
-		{"no answer about the household", needs(guests.NeedsOfHealth|core.NeedWomenOnly, 0, 0), rooms.Health | rooms.AskWomenOnly},
+		{"no answer about the household", needs(guests.NeedsOfHealth|core.NeedWomenOnly, 0, 0), rooms.HealthFindings | rooms.AskWomenOnly},
 		{"any other note", func(p *Placement) { p.Party = PartyOf(&guests.ArrivalRow{Personal: core.Personal{Note: "Likes tea"}}) }, rooms.Remarked},
 		{"just declined for another guest", booked(bea, core.Booking{State: core.StateDeclined, EndedAt: now}), rooms.JustDeclined},
 		{"a dog", func(p *Placement) { p.Party.Needs, p.Household.Pets = core.NeedNoPets, "Dog" }, rooms.HasPets},
@@ -124,17 +124,17 @@ func TestPlacementFindings(t *testing.T) {
 			Nights: nights, Now: now, System: &core.System{},
 		}
 		c.edit(p)
-		expect.Equal(t, p.Check(rooms.All), c.want, c.name)
-		for code := range rooms.All.Each() {
+		expect.Equal(t, p.Check(rooms.AllFindings), c.want, c.name)
+		for code := range rooms.AllFindings.Each() {
 			expect.Equal(t, p.Refusal(p.Check(code)) != nil, c.want.Has(code), c.name)
 		}
 		seen |= c.want
 	}
-	expect.Equal(t, rooms.All&^seen, rooms.HostLeft|rooms.OverCap, "only these need a system, and the commands' tests have them")
+	expect.Equal(t, rooms.AllFindings&^seen, rooms.HostLeft|rooms.OverCap, "only these need a system, and the commands' tests have them")
 }
 
 func TestCautionsForAListing(t *testing.T) {
 	p := Placement{Room: &core.Room{}, Party: PartyOf(&guests.ArrivalRow{Needs: core.NeedCouple | core.NeedStepFree | core.NeedHalalKitchen})}
-	expect.Equal(t, p.Cautions(p.Check(rooms.Mismatch|rooms.Questions)),
+	expect.Equal(t, p.Cautions(p.Check(rooms.MismatchFindings|rooms.QuestionFindings)),
 		[]string{"This room sleeps 1, but 2 people are coming.", StepFreeCaution})
 }

@@ -20,11 +20,11 @@ func (p *Placement) Refusal(found rooms.Findings) error {
 			"To do this, go to Approvals on the People page.", p.Clearance.Unapproved)
 	case code.Has(rooms.Stopped | rooms.Barred):
 		return p.Clearance.Refusal()
-	case code.Has(rooms.Listing):
+	case code.Has(rooms.ListingFindings):
 		return p.refuseListing(code)
-	case code.Has(rooms.Past | rooms.Terms):
+	case code.Has(rooms.FirstNightPast | rooms.TermsFindings):
 		return p.refuseTerms(code)
-	case code.Has(rooms.Calendar):
+	case code.Has(rooms.CalendarFindings):
 		return p.refuseNights(code).On("dates")
 	case code == rooms.HomeTooSmall:
 		return core.Errorf(core.Refused, "This home can only take %s at a time. Choose another room, or ask the host to raise the limit.",
@@ -36,7 +36,7 @@ func (p *Placement) Refusal(found rooms.Findings) error {
 		return errUntold()
 	case code == rooms.FamilyTooLarge:
 		return core.Errorf(core.Changed, "This room is now too small for the number of people coming. Choose another room.")
-	case code.Has(rooms.Requests):
+	case code.Has(rooms.RequestFindings):
 		return core.Errorf(core.Changed, "This room has already been requested. Choose another room.")
 	}
 	return core.Errorf(core.Changed, "This room may no longer be suitable. Search again, or choose another room.")
@@ -73,7 +73,7 @@ func (p *Placement) refuseListing(code rooms.Findings) error {
 func (p *Placement) refuseTerms(code rooms.Findings) error {
 	f, nights := &p.Room.Facts, core.Count(p.Nights.Nights(), "night")
 	switch code {
-	case rooms.Past:
+	case rooms.FirstNightPast:
 		return core.Errorf(core.Invalid, "The first night (%s) is in the past. Choose today or a later date.", p.Nights.From.Long()).On("dates")
 	case rooms.TooMany:
 		return core.Errorf(core.Refused, "This room sleeps %s, but your request is for %s. Choose another room.",
@@ -102,14 +102,14 @@ func (p *Placement) refuseNights(code rooms.Findings) *core.Error {
 			"waiting to reopen. Choose other dates or another room, or check with that guest’s lead.", p.reopening())
 	default:
 		advice := "Choose other dates or another room."
-		if from, ok := spaced(p.Room, p.booking).FreeFrom(max(p.Nights.From, p.Now.Date()), p.Nights.Nights()); ok {
+		if from, ok := withGapDays(p.Room, p.booking).FreeFrom(max(p.Nights.From, p.Now.Date()), p.Nights.Nights()); ok {
 			advice = "It is available for the same length of stay from " + from.Long() + "."
 		}
 		return core.Errorf(core.NotFree, "The room is not available on some or all of the nights from %s. %s", p.Nights, advice)
 	}
 }
 
-// Cautions words the findings that a lead must check before booking. [command.Clearance.Warning] and [guests.Question] word the rest.
+// Cautions words the findings that a lead must check before booking. [command.Clearance.Warning] and [guests.NeedsQuestion] word the rest.
 func (p *Placement) Cautions(found rooms.Findings) []string { return p.cautions(found, false) }
 
 func (p *Placement) cautions(found rooms.Findings, confirmed bool) (all []string) {
@@ -155,9 +155,9 @@ func (p *Placement) caution(code rooms.Findings) string {
 		return "The host will be away on the first night" + dates + ". Ask them who will let the guest in."
 	case code == rooms.SometimesFree:
 		return p.Household.When()
-	case code.Has(rooms.Journey):
+	case code.Has(rooms.JourneyFindings):
 		return p.Trip().Warning()
-	case code.Has(rooms.Refusals):
+	case code.Has(rooms.RefusalFindings):
 		return fixedCautions[rooms.Declined]
 	}
 	return fixedCautions[code]
@@ -182,4 +182,18 @@ var fixedCautions = map[rooms.Findings]string{
 	rooms.SharedBathroom: "The guest needs their own bathroom, but this room’s bathroom is shared.",
 	rooms.MaybeSameBed: "This host has another listing that may be the same bed, and it is booked on some of these nights. " +
 		"Ask the host whether they have 2 beds.",
+}
+
+// withGapDays returns a copy of the room without one booking, and with all others extended by the gap days.
+func withGapDays(r *core.Room, except core.ID) *core.Room {
+	wide, gap := *r, core.Date(r.Facts.GapDays)
+	wide.Bookings = nil
+	for _, b := range r.Bookings {
+		for _, n := range append(b.Unheld(), b.Held) {
+			if b.ID != except && n.Nights() > 0 {
+				wide.Bookings = append(wide.Bookings, &core.Booking{Held: core.Range{n.From - gap, n.To + gap}})
+			}
+		}
+	}
+	return &wide
 }

@@ -168,12 +168,12 @@ func acceptTakeOver(v command.View, r *core.Room, old, request *core.Booking, vi
 	}
 	placement := Placing(r, request, dates)
 	placement.booking = old.ID
-	if err := placement.refuse(v, rooms.Lodgers.If(old.IsJoinedBy(&request.Facts))); err != nil {
+	if err := placement.refuse(v, rooms.LodgerFindings.If(old.IsJoinedBy(&request.Facts))); err != nil {
 		return nil, err
 	}
 	private, err := rooms.WayIn(v, r, request.Facts.GuestOrg)
 	return append(ending, core.Draft{
-		Subject: r.ID, Fact: &core.BookingConsented{Booking: request.ID, Via: via}, Private: private, DeleteAfter: min(dates.To+command.BookingKept, core.MaxDate),
+		Subject: r.ID, Fact: &core.BookingConsented{Booking: request.ID, Via: via}, Private: private, DeleteAfter: min(dates.To+core.BookingKept, core.MaxDate),
 	}), err
 }
 
@@ -234,10 +234,5 @@ func refuseNewTrust(v command.View, b *core.Booking, room core.ID) error {
 	if !slices.ContainsFunc(b.Guests(), func(id core.ID) bool { _, err := guests.ArrivalToChange(v, id); return err == nil }) {
 		return nil
 	}
-	return command.Instead(v, core.Errorf(core.NotAllowed, "%s made this booking. Ask a lead there or a coordinator to do this.", command.OrgLabel(b.Facts.GuestOrg)), TakeOverWay(b, room, core.DateOf(v.Now())))
-}
-
-// FirstLanding returns when the first of the booking's guests lands. It is zero if a record cannot be read.
-func FirstLanding(v command.View, b *core.Booking) (first core.Instant) {
-	return firstToLand(readDues(v, b))
+	return command.SuggestInstead(v, core.Errorf(core.NotAllowed, "%s made this booking. Ask a lead there or a coordinator to do this.", command.OrgLabel(b.Facts.GuestOrg)), TakeOverWay(b, room, core.DateOf(v.Now())))
 }

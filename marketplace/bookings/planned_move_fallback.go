@@ -23,7 +23,7 @@ func madeWayFor(r *core.Room, request *core.Booking) *core.Booking {
 // confirmBy returns when an acceptance expires. One that continues a stay lasts for as long as its details are kept.
 func confirmBy(r *core.Room, request *core.Booking, now core.Instant) core.Instant {
 	if madeWayFor(r, request) != nil {
-		return core.StartOf(min(request.Dates.To+command.BookingKept, core.MaxDate))
+		return core.StartOf(min(request.Dates.To+core.BookingKept, core.MaxDate))
 	}
 	return command.AnswerBy(now, neededBy(request))
 }

@@ -17,7 +17,7 @@ import (
 // acceptedInstead returns a booking of the guest's that another host has accepted. The booking to replace may be zero.
 func acceptedInstead(m *fixture.Market, old core.ID, dates core.Range) core.ID {
 	host := m.Join("Uma Shah", "RXX", core.RoleHost)
-	id := m.Lead.Do(bookings.RequestBooking{Room: host.Room(), Arrivals: []core.ID{m.ArrivalInner}, Dates: dates, Instead: old}).Began[0]
+	id := m.Lead.Do(bookings.RequestBooking{Room: host.Room(), Arrivals: []core.ID{m.ArrivalID}, Dates: dates, Instead: old}).Began[0]
 	m.Later()
 	host.Do(bookings.AcceptBooking{Booking: id})
 	m.Later()
@@ -93,7 +93,7 @@ func TestAMoveEndsNoOtherBooking(t *testing.T) {
 	m := fixture.NewMarket(t)
 	old := movedIn(m)
 	host := m.Join("Vic Lane", "RXX", core.RoleHost)
-	later := m.Lead.Booked(host, host.Room(), m.ArrivalInner, fixture.Nights(fixture.Day(1, 4), fixture.Day(1, 18)))
+	later := m.Lead.Booked(host, host.Room(), m.ArrivalID, fixture.Nights(fixture.Day(1, 4), fixture.Day(1, 18)))
 	m.Founder.Do(safety.StopPlacements{Subject: host.Person})
 	next := acceptedInstead(m, old, fixture.Nights(m.Today(), fixture.Day(1, 18)))
 	m.Lead.Do(bookings.MoveBooking{Booking: old, To: next, Finish: true})
@@ -110,7 +110,7 @@ func TestAGuestCanMoveOnceTheNewBookingStarts(t *testing.T) {
 		expect.Equal(t, leaves == old, canMove, first)
 		for _, about := range []core.ID{old, next} {
 			gap := command.Gap{Kind: core.GapDouble, About: about, Nights: fixture.Nights(first, fixture.Day(1, 4))}
-			from, to := bookings.PlannedMove(m.Lead.View(), &gap, m.ArrivalInner)
+			from, to := bookings.PlannedMove(m.Lead.View(), &gap, m.ArrivalID)
 			expect.Equal(t, []*core.Booking{from, to}, []*core.Booking{m.Booking(old), m.Booking(next)})
 		}
 	}
@@ -120,8 +120,8 @@ func TestAnotherTrustTakingOverIsNotAMove(t *testing.T) {
 	m := fixture.NewMarket(t)
 	old := movedIn(m)
 	lead := m.Join("Ruth Vale", "RA2", core.RoleLead)
-	m.Join("Cora Price", "RTP", core.RoleLead|core.RoleCoordinator).Do(arrivals.MoveArrival{Arrival: m.ArrivalInner, Org: "RA2"})
-	request := lead.Do(bookings.TakeOverWay(m.Booking(old), m.RoomInner, m.Today()).Do).Began[0]
+	m.Join("Cora Price", "RTP", core.RoleLead|core.RoleCoordinator).Do(arrivals.MoveArrival{Arrival: m.ArrivalID, Org: "RA2"})
+	request := lead.Do(bookings.TakeOverWay(m.Booking(old), m.RoomID, m.Today()).Do).Began[0]
 	from, err := bookings.MovesFrom(lead.View(), m.Booking(request))
 	expect.NoError(t, err)
 	expect.Equal(t, from, core.ID{})
@@ -129,8 +129,8 @@ func TestAnotherTrustTakingOverIsNotAMove(t *testing.T) {
 
 func TestConfirmingLeavesTheRoomOfAnotherSharer(t *testing.T) {
 	m := fixture.NewMarket(t, func(c *rooms.ListRoom) { c.Facts.Guests = 2 })
-	both := []core.ID{m.ArrivalInner, m.Lead.Arrival()}
-	shared := m.Lead.Do(bookings.RequestBooking{Room: m.RoomInner, Arrivals: both, Dates: m.Dates}).Began[0]
+	both := []core.ID{m.ArrivalID, m.Lead.Arrival()}
+	shared := m.Lead.Do(bookings.RequestBooking{Room: m.RoomID, Arrivals: both, Dates: m.Dates}).Began[0]
 	m.Host.Do(bookings.AcceptBooking{Booking: shared})
 	m.Lead.Do(bookings.ConfirmBooking{Booking: shared})
 	m.Founder.Do(safety.StopPlacements{Subject: m.Host.Person})
@@ -152,7 +152,7 @@ func TestAPlannedMoveOnlyChangesTheFirstNightForALateLanding(t *testing.T) {
 		m := fixture.NewMarket(t)
 		old := m.Booked()
 		next := acceptedInstead(m, old, fixture.Nights(fixture.Day(12, 21), fixture.Day(1, 18)))
-		fixture.Edit(t, m.Lead, m.ArrivalInner, func(f *core.ArrivalFacts, _ *core.Personal) { f.At += c.delay })
+		fixture.EditArrival(t, m.Lead, m.ArrivalID, func(f *core.ArrivalFacts, _ *core.Personal) { f.At += c.delay })
 		_, err := m.Lead.Try(bookings.ConfirmBooking{Booking: next})
 		way := command.WayIn(err)
 		expect.NotEqual(t, way, nil, name)

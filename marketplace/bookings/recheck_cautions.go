@@ -6,10 +6,10 @@ import (
 	"settle.example/settle/marketplace/rooms"
 )
 
-// ToCheck returns what a lead would accept by marking a booking's [rooms.Checkable] cautions as checked. It is empty if
+// ToCheck returns what a lead would accept by marking a booking's [rooms.CheckableFindings] cautions as checked. It is empty if
 // there are none, or they have been checked since the guests' details and the listing's household last changed.
 func ToCheck(v command.View, r *core.Room, b *core.Booking) (all []command.Objection, _ error) {
-	cautions, err := CautionsAbout(v, r, b, rooms.Checkable)
+	cautions, err := CautionsAbout(v, r, b, rooms.CheckableFindings)
 	if err != nil || len(cautions) == 0 {
 		return nil, err
 	}
@@ -21,19 +21,19 @@ func ToCheck(v command.View, r *core.Room, b *core.Booking) (all []command.Objec
 		// Every computer can read the key, so it says which versions were compared, and not what the guest needs.
 		all = append(all, command.Objection{Key: "checked " + core.SubjectOf(guest.Last).String() + " " + core.SubjectOf(r.HouseholdEdit).String()})
 	}
-	return unaccepted(v, b.ID, b.Facts.GuestOrg, b.Guests(), all)
+	return command.UnacceptedObjections(v, b.ID, b.Facts.GuestOrg, b.Guests(), all)
 }
 
 // uncheckedCautions leaves out the cautions that a lead has checked.
 func uncheckedCautions(v command.View, r *core.Room, b *core.Booking) ([]string, error) {
-	all, err := CautionsAbout(v, r, b, rooms.Cautioning)
+	all, err := CautionsAbout(v, r, b, rooms.WhenCautioning)
 	if err != nil || len(all) == 0 {
 		return nil, err
 	}
 	if left, err := ToCheck(v, r, b); err != nil || len(left) > 0 {
 		return all, err
 	}
-	return CautionsAbout(v, r, b, rooms.Cautioning&^rooms.Checkable)
+	return CautionsAbout(v, r, b, rooms.WhenCautioning&^rooms.CheckableFindings)
 }
 
 func markChecked(v command.View, r *core.Room, b *core.Booking) ([]core.Draft, error) {
@@ -41,7 +41,7 @@ func markChecked(v command.View, r *core.Room, b *core.Booking) ([]core.Draft, e
 	if err != nil {
 		return nil, err
 	}
-	return acceptance(v, b.ID, r.HostPerson(), trustsOf(v, b.Facts.GuestOrg, b.Guests()), left)
+	return command.AcceptObjections(v, b.ID, r.HostPerson(), command.AgreementTrusts(v, b.Facts.GuestOrg, b.Guests()), left)
 }
 
 // CautionsAbout words the asked findings for a booking, or for a request that is about to be sent.

@@ -27,7 +27,7 @@ func changesOfHome(v command.View, r *core.Room, b *core.Booking) (all []command
 	expired := r.ChecksOver(core.DateOf(v.Now())) && b.State != core.StateArrived // once a guest lives there, renewing it is urgent instead
 	object(expired, "checks "+r.CheckedUntil.String(),
 		"Its gas or electrical check expired on "+r.CheckedUntil.Long()+". Ask the host for the new certificate before the guest moves in.")
-	was, is := then.Said, now.Said
+	was, is := then.Claims, now.Claims
 	if r.Facts.Supply == core.SupplyHome { // as for tax, and in the guest's mind
 		was.Premises = cmp.Or(was.Premises, core.MainHome)
 	}

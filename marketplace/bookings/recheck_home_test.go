@@ -26,7 +26,7 @@ func TestALeadHearsWhenAHomeStopsBeingWhatTheGuestWasTold(t *testing.T) {
 			p := fixture.NewPlanned(t)
 			room := p.RoomIDs()[0]
 			objections := func() []command.Objection {
-				all, err := bookings.Objections(p.Lead.View(), p.Room(room), p.Booking(p.BookingInner))
+				all, err := bookings.Objections(p.Lead.View(), p.Room(room), p.Booking(p.BookingID))
 				expect.NoError(t, err)
 				return all
 			}

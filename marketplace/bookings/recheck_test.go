@@ -16,17 +16,17 @@ import (
 // objections returns the gravest cause against the room, and against the driver.
 func objections(p *fixture.Planned, t *testing.T) [2]command.GapCause {
 	t.Helper()
-	room, _, err := bookings.MisfitOf(p.Lead.View(), p.Room(p.RoomIDs()[0]), p.Booking(p.BookingInner))
+	room, _, err := bookings.MisfitOf(p.Lead.View(), p.Room(p.RoomIDs()[0]), p.Booking(p.BookingID))
 	expect.NoError(t, err)
-	help, err := bookings.OfferMisfitOf(p.Lead.View(), p.Offer(p.OfferIDs()[0]), p.Pairing(p.PairingInner))
+	help, err := volunteers.MisfitOf(p.Lead.View(), p.Offer(p.OfferIDs()[0]), p.Pairing(p.PairingID))
 	expect.NoError(t, err)
 	return [2]command.GapCause{room.Cause, help.Cause}
 }
 
 func keepBoth(p *fixture.Planned) {
 	p.Later()
-	p.Lead.Do(bookings.KeepRoom{Booking: p.BookingInner})
-	p.Lead.Do(bookings.KeepVolunteer{Pairing: p.PairingInner})
+	p.Lead.Do(bookings.KeepRoom{Booking: p.BookingID})
+	p.Lead.Do(volunteers.KeepVolunteer{Pairing: p.PairingID})
 }
 
 func TestAnObjectionLastsUntilTheLeadAcceptsIt(t *testing.T) {
@@ -69,7 +69,7 @@ func TestAnObjectionLastsUntilTheLeadAcceptsIt(t *testing.T) {
 			expect.Equal(t, objections(p, t), [2]command.GapCause{c.room, c.help})
 			keepBoth(p)
 			expect.Equal(t, objections(p, t), [2]command.GapCause{})
-			expect.Equal(t, p.Booking(p.BookingInner).State, core.StateConfirmed)
+			expect.Equal(t, p.Booking(p.BookingID).State, core.StateConfirmed)
 		})
 	}
 }
@@ -80,7 +80,7 @@ func TestAStopIsNotAnObjectionThatALeadCanAccept(t *testing.T) {
 	p.Lead.Do(safety.StopPlacements{Subject: p.Host.Person})
 	p.Lead.Do(safety.StopPlacements{Subject: p.Driver.Person})
 	expect.Equal(t, objections(p, t), [2]command.GapCause{})
-	_, err := p.Lead.Try(bookings.KeepRoom{Booking: p.BookingInner})
+	_, err := p.Lead.Try(bookings.KeepRoom{Booking: p.BookingID})
 	expect.Equal(t, core.CodeOf(err), core.Refused)
 }
 
@@ -92,7 +92,7 @@ func TestASecondWithdrawalIsANewObjection(t *testing.T) {
 		expect.Equal(t, objections(p, t), [2]command.GapCause{})
 		p.SetApproved(false, p.Host, p.Driver)
 		expect.Equal(t, objections(p, t), [2]command.GapCause{command.CauseUnapproved, command.CauseUnapproved})
-		objections, err := bookings.Objections(p.Lead.View(), p.Room(p.RoomIDs()[0]), p.Booking(p.BookingInner))
+		objections, err := bookings.Objections(p.Lead.View(), p.Room(p.RoomIDs()[0]), p.Booking(p.BookingID))
 		expect.NoError(t, err)
 		expect.Equal(t, objections[0].Words, "The host’s approval has ended.")
 		keepBoth(p)
@@ -103,10 +103,10 @@ func TestOnlyTheGuestsLeadsAcceptAnObjection(t *testing.T) {
 	p := fixture.NewPlanned(t)
 	p.RequireApproval()
 	other := p.Join("Ned Lead", "RTP", core.RoleLead)
-	_, err := other.Try(bookings.KeepRoom{Booking: p.BookingInner})
+	_, err := other.Try(bookings.KeepRoom{Booking: p.BookingID})
 	expect.Equal(t, core.CodeOf(err), core.NotAllowed)
 
-	drafts, err := bookings.KeepRoom{Booking: p.BookingInner}.Decide(p.Lead.View())
+	drafts, err := bookings.KeepRoom{Booking: p.BookingID}.Decide(p.Lead.View())
 	expect.NoError(t, err)
 	drafts[0].Fact.(*core.ObjectionsAccepted).Org = "RTP"
 	other.Write(drafts[0])
@@ -131,14 +131,14 @@ func TestAnotherHouseHasNoneOfTheOldOnesChecks(t *testing.T) {
 		expect.Equal(t, listed[core.FieldDoorNotes]+listed[core.FieldGasSafety], "")
 		expect.Equal(t, room.Facts.Lacks(), core.RoomLacks{SafetyDates: true})
 		expect.Equal(t, room.State, core.RoomPaused)
-		expect.Equal(t, p.Booking(p.BookingInner).State, core.StateConfirmed)
+		expect.Equal(t, p.Booking(p.BookingID).State, core.StateConfirmed)
 	}
 }
 
 func TestAChangeThatWaitsForTheHostsComputer(t *testing.T) {
 	p := fixture.NewPlanned(t)
-	p.Lead.Do(bookings.ProposeChange{Booking: p.BookingInner, Side: core.SideGuest, Dates: core.Range{From: p.Dates.From, To: p.Dates.To + 7}})
-	b := p.Booking(p.BookingInner)
+	p.Lead.Do(bookings.ProposeChange{Booking: p.BookingID, Side: core.SideGuest, Dates: core.Range{From: p.Dates.From, To: p.Dates.To + 7}})
+	b := p.Booking(p.BookingID)
 	expect.Equal(t, b.UnansweredExtension(), p.Dates.To+7)
 	expect.Equal(t, b.AwaitsCalendar(), false)
 	b.Changes[0].State = core.ChangeAgreed

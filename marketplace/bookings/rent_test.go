@@ -30,25 +30,25 @@ func TestARentHoldsFromTheDayOnWhichItIsAgreed(t *testing.T) {
 			l := fixture.NewLodging(t)
 			for _, change := range c.changes {
 				l.AdvanceTo(l.From + change.proposed)
-				l.Host.Do(bookings.ProposeChange{Booking: l.BookingInner, Week: change.week})
+				l.Host.Do(bookings.ProposeChange{Booking: l.BookingID, Week: change.week})
 				l.AdvanceTo(l.From + change.agreed)
-				b := l.Booking(l.BookingInner)
-				promised := bookings.TotalIf(b, b.Dates, change.week, l.Today())
-				l.Lead.Do(bookings.AnswerChange{Booking: l.BookingInner, Agree: true})
-				if got := bookings.Total(l.Booking(l.BookingInner)); got != promised {
+				b := l.Booking(l.BookingID)
+				promised := nights.TotalRentIf(b, b.Dates, change.week, l.Today())
+				l.Lead.Do(bookings.AnswerChange{Booking: l.BookingID, Agree: true})
+				if got := nights.TotalRent(l.Booking(l.BookingID)); got != promised {
 					t.Errorf("the proposal said %s, the booking says %s", promised, got)
 				}
 			}
 			l.AdvanceTo(l.From + 5)
-			l.Host.Do(bookings.MarkArrived{Booking: l.BookingInner, On: l.From})
+			l.Host.Do(bookings.MarkArrived{Booking: l.BookingID, On: l.From})
 			var byNight core.Pence
 			for d := l.From; d < l.From+5; d++ {
-				byNight += nights.SelectStays(l.Stays(), nights.NightsFilter{From: d, To: d + 1}, nil)[0].Rent()
+				byNight += nights.SelectStays(l.Stays(), nights.Filter{From: d, To: d + 1}, nil)[0].Rent()
 			}
-			_, slept := nights.SleptBy(l.Booking(l.BookingInner), l.Today())
+			_, slept := nights.SleptBy(l.Booking(l.BookingID), l.Today())
 			for where, got := range map[string]core.Pence{
-				"booking": bookings.Total(l.Booking(l.BookingInner)), "slept": slept, "night by night": byNight,
-				"report":   markettest.GroupNights(l.Stays(), nights.NightsFilter{}, nil)[0].Rent,
+				"booking": nights.TotalRent(l.Booking(l.BookingID)), "slept": slept, "night by night": byNight,
+				"report":   markettest.GroupNights(l.Stays(), nights.Filter{}, nil)[0].Rent,
 				"tax year": fixture.HostYears(l.Stays(), 0, l.Today())[0].Earned,
 			} {
 				if got != c.want {
@@ -81,13 +81,13 @@ func TestOnlyNightsThatCameLaterAreNotedLater(t *testing.T) {
 			l := fixture.NewLodging(t)
 			for _, m := range c.marks {
 				if l.AdvanceTo(l.From + m.day); m.left {
-					l.Host.Do(bookings.MarkLeft{Booking: l.BookingInner, On: l.From + m.on})
+					l.Host.Do(bookings.MarkLeft{Booking: l.BookingID, On: l.From + m.on})
 				} else {
-					l.Host.Do(bookings.MarkArrived{Booking: l.BookingInner, On: l.From + m.on})
+					l.Host.Do(bookings.MarkArrived{Booking: l.BookingID, On: l.From + m.on})
 				}
 			}
 			l.AdvanceTo(l.From + 20)
-			if got := markettest.GroupNights(l.Stays(), nights.NightsFilter{To: l.From + 3}, nil)[0].NotedLater; got != c.want {
+			if got := markettest.GroupNights(l.Stays(), nights.Filter{To: l.From + 3}, nil)[0].NotedLater; got != c.want {
 				t.Errorf("%d nights were noted later, want %d", got, c.want)
 			}
 		})

@@ -38,9 +38,9 @@ func RightToRentWindow(on core.Date) core.Date {
 // movesIn takes an adult who is on no list to come with the first guest.
 func movesIn(b *core.Booking, adult int) core.Date {
 	if adult > len(b.Facts.People) {
-		return Days(b).MovesIn
+		return StayDaysOf(b).MovesIn
 	}
-	return DaysFor(b, b.Facts.People[adult-1]).MovesIn
+	return StayDaysFor(b, b.Facts.People[adult-1]).MovesIn
 }
 
 // AdultChecks returns the status of each adult's check. Before [core.Booking.OpenChecks], it treats every permission as
@@ -82,8 +82,8 @@ func NextAdult(b *core.Booking, today core.Date) int {
 	return next.Adult
 }
 
-// RoomRightToRent returns the current status of a booking's checks.
-func RoomRightToRent(r *core.Room, b *core.Booking, now core.Instant) RightToRent {
+// RightToRentOf returns the current status of a booking's checks.
+func RightToRentOf(r *core.Room, b *core.Booking, now core.Instant) RightToRent {
 	all := RightToRent{Needed: r.NeedsRightToRent(b), Seen: true}
 	state := b.StateAt(now)
 	open := all.Needed && (state == core.StateAccepted || state == core.StateConfirmed || state == core.StateArrived)
@@ -98,14 +98,14 @@ func RoomRightToRent(r *core.Room, b *core.Booking, now core.Instant) RightToRen
 			all.Due, all.DueBy = true, c.DueBy
 		}
 	}
-	all.By = cmp.Or(all.By, Days(b).MovesIn)
+	all.By = cmp.Or(all.By, StayDaysOf(b).MovesIn)
 	all.From = all.By - RightToRentWindow(now.Date())
 	return all
 }
 
 // RightToRentNote returns what a person is told about the checks for a booking.
 func RightToRentNote(r *core.Room, b *core.Booking, now core.Instant) string {
-	c, today := RoomRightToRent(r, b, now), now.Date()
+	c, today := RightToRentOf(r, b, now), now.Date()
 	if !c.Needed {
 		return exemption(r) + " " + rooms.RuleText(today, "right_to_rent_exempt")
 	}
@@ -213,7 +213,7 @@ func (c RecordRightToRent) Decide(v command.View) ([]core.Draft, error) {
 	drafts := []core.Draft{c.draft(r, b)}
 	// Older versions know one record for a booking: they get it once every adult is checked.
 	b.Checks = append(b.Checks, core.RentCheck{Adult: c.Adult, On: c.On, Permission: c.permission()})
-	if len(b.RightToRent) == 0 && RoomRightToRent(r, b, core.InstantOf(v.Now())).Seen {
+	if len(b.RightToRent) == 0 && RightToRentOf(r, b, core.InstantOf(v.Now())).Seen {
 		drafts = append(drafts, seen)
 	}
 	return drafts, nil
@@ -235,7 +235,7 @@ func (c RecordRightToRent) draft(r *core.Room, b *core.Booking) core.Draft {
 	fields := map[core.Field]string{core.FieldPermission: cmp.Or(c.permission(), permissionUnsaid)}
 	return core.Draft{
 		Fact: fact, Private: core.Private{Seal: []core.Seal{{Class: core.ClassB, To: rooms.BothSides(r, b.Facts.GuestOrg), Fields: fields}}},
-		DeleteAfter: min(max(b.Dates.To, c.On)+command.BookingKept, core.MaxDate),
+		DeleteAfter: min(max(b.Dates.To, c.On)+core.BookingKept, core.MaxDate),
 	}
 }
 
@@ -269,6 +269,6 @@ func bookingToCheck(v command.View, id core.ID) (*core.Room, *core.Booking, erro
 	if state := b.StateAt(now); state != core.StateAccepted && state != core.StateConfirmed && state != core.StateArrived {
 		return nil, nil, stateError(b, now)
 	}
-	opened := Landed(v, b)
+	opened := WithLandings(v, b)
 	return r, opened, opened.OpenChecks(v.Opened)
 }

@@ -38,7 +38,7 @@ func TestACheckCanBeMarkedAsAMistake(t *testing.T) {
 		steps := len(m.Booking(id).Trail)
 		m.Lead.Do(bookings.MisfileRightToRent{Booking: id, Adult: c.wrong})
 		b := m.Booking(id)
-		status := bookings.RoomRightToRent(m.Room(m.RoomInner), b, m.Instant())
+		status := bookings.RightToRentOf(m.Room(m.RoomID), b, m.Instant())
 		expect.Equal(t, [3]int{len(b.Checks), len(b.RightToRent), len(b.Trail)}, [3]int{c.checks, c.seen, steps + 1}, name)
 		expect.Equal(t, [2]bool{status.Seen, status.Due}, [2]bool{c.counts, !c.counts}, name)
 	}
@@ -61,20 +61,20 @@ func TestAMistakeNeedsOneCheckAndSomeoneWhoMayRecordIt(t *testing.T) {
 	m := fixture.NewMarket(t)
 	id := m.Booked()
 	_, err := m.Lead.Try(bookings.MisfileRightToRent{Booking: id})
-	fixture.Sentence(t, err, core.Refused, "no right to rent check")
+	fixture.ExpectError(t, err, core.Refused, "no right to rent check")
 	m.Lead.Do(bookings.CountAdults{Booking: id, Adults: 3})
 	m.Host.Do(bookings.RecordRightToRent{Booking: id})
 	m.Host.Do(bookings.RecordRightToRent{Booking: id})
 	_, err = m.Lead.Try(bookings.MisfileRightToRent{Booking: id})
-	fixture.Sentence(t, err, core.Invalid, "More than one adult")
+	fixture.ExpectError(t, err, core.Invalid, "More than one adult")
 	for _, adult := range []int{-1, 3, 99} {
 		_, err = m.Lead.Try(bookings.MisfileRightToRent{Booking: id, Adult: adult})
-		fixture.Sentence(t, err, core.Invalid, "This adult has no")
+		fixture.ExpectError(t, err, core.Invalid, "This adult has no")
 	}
 
 	stranger := m.Join("Vic Volunteer", "RA2", core.RoleVolunteer)
 	_, err = stranger.Try(bookings.MisfileRightToRent{Booking: id, Adult: 1})
 	expect.Equal(t, core.CodeOf(err), core.NotAllowed)
-	stranger.Write(core.Draft{Fact: &core.RightToRentMisfiled{Room: m.RoomInner, Booking: id, Check: m.Booking(id).Checks[0].Ref}})
+	stranger.Write(core.Draft{Fact: &core.RightToRentMisfiled{Room: m.RoomID, Booking: id, Check: m.Booking(id).Checks[0].Ref}})
 	expect.Len(t, m.Booking(id).Checks, 2)
 }

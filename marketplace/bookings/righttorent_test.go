@@ -19,8 +19,8 @@ func TestRightToRent(t *testing.T) {
 	id := m.Booked() // first night 7 December
 	check := func(where string, due, seen bool, note string) {
 		t.Helper()
-		r := m.Room(m.RoomInner)
-		c := bookings.RoomRightToRent(r, m.Booking(id), m.Instant())
+		r := m.Room(m.RoomID)
+		c := bookings.RightToRentOf(r, m.Booking(id), m.Instant())
 		expect.Equal(t, c.Needed, true, where)
 		expect.Equal(t, c.From, fixture.Day(11, 9), where)
 		expect.Equal(t, c.By, fixture.Day(12, 7), where)
@@ -38,12 +38,12 @@ func TestRightToRent(t *testing.T) {
 	m.AdvanceTo(fixture.Day(12, 7))
 	check("the first night", true, false, "was due before the first night (7 December 2026)")
 	_, err := m.Host.Try(bookings.RecordRightToRent{Booking: id, On: fixture.Day(12, 8)})
-	fixture.Sentence(t, err, core.Invalid, "today or in the past")
+	fixture.ExpectError(t, err, core.Invalid, "today or in the past")
 	_, err = m.Lead.Try(bookings.RecordRightToRent{Booking: id, By: m.Founder.Person})
-	fixture.Sentence(t, err, core.Invalid, "you or the host")
+	fixture.ExpectError(t, err, core.Invalid, "you or the host")
 	m.Lead.Do(bookings.RecordRightToRent{Booking: id, On: fixture.Day(12, 5), By: m.Host.Person})
 	check("seen", false, true, "was done on 5 December 2026.")
-	if c := bookings.RoomRightToRent(m.Room(m.RoomInner), m.Booking(id), m.Instant()); c.SeenBy != m.Host.Person {
+	if c := bookings.RightToRentOf(m.Room(m.RoomID), m.Booking(id), m.Instant()); c.SeenBy != m.Host.Person {
 		t.Errorf("seen by %s", c.SeenBy)
 	}
 }
@@ -64,7 +64,7 @@ func TestRightToRentIsNotAlwaysNeeded(t *testing.T) {
 		r := &core.Room{Facts: core.RoomFacts{Supply: c.supply, HostOrg: c.hostOrg}}
 		b := &core.Booking{State: core.StateConfirmed, Facts: core.BookingFacts{GuestOrg: c.guestOrg}, Dates: fixture.Nights(fixture.Day(12, 7), fixture.Day(1, 4))}
 		now := core.Instant(fixture.Day(12, 1).Time().Unix())
-		got := bookings.RoomRightToRent(r, b, now)
+		got := bookings.RightToRentOf(r, b, now)
 		expect.Equal(t, got.Needed, c.want == "", c.name)
 		expect.Equal(t, got.Due, got.Needed, c.name)
 		if note := bookings.RightToRentNote(r, b, now); !strings.Contains(note, c.want) {
@@ -84,7 +84,7 @@ func TestOccupier(t *testing.T) {
 	} {
 		room := core.Room{Facts: core.RoomFacts{Supply: core.SupplyHome, Shared: c.shared}}
 		room.Declarations = []core.Declaration{{Premises: core.MainHome}}
-		occupier, ending := rooms.Tenure(&room, core.MinDate)
+		occupier, ending := rooms.TenureNotes(&room, core.MinDate)
 		title, text, notice := occupier.Title, occupier.Text, ending.Text
 		if title != c.title || !strings.Contains(text, c.text) || !strings.Contains(notice, c.notice) {
 			t.Errorf("%v: %q, %q, %q", c.shared, title, text, notice)
@@ -102,11 +102,11 @@ func TestRightToRentForEachAdult(t *testing.T) {
 	due := func(after string, want bool, forOlder int) {
 		t.Helper()
 		b := m.Booking(id)
-		expect.Equal(t, bookings.RoomRightToRent(m.Room(m.RoomInner), b, m.Instant()).Due, want, after)
+		expect.Equal(t, bookings.RightToRentOf(m.Room(m.RoomID), b, m.Instant()).Due, want, after)
 		expect.Len(t, b.RightToRent, forOlder, after)
 	}
 	_, err := m.Host.Try(bookings.RecordRightToRent{Booking: id, Adult: 2})
-	fixture.Sentence(t, err, core.Invalid, "This booking is for 1 adult")
+	fixture.ExpectError(t, err, core.Invalid, "This booking is for 1 adult")
 	m.Lead.Do(bookings.CountAdults{Booking: id, Adults: 2})
 	m.Host.Do(bookings.RecordRightToRent{Booking: id})
 	due("one of two", true, 0)
@@ -118,7 +118,7 @@ func TestRightToRentForEachAdult(t *testing.T) {
 			t.Errorf("opened %v, %v; want %q", fields, err, want)
 		}
 	}
-	drafts, err := amend.EraseSubject{Subject: m.ArrivalInner}.Decide(m.Founder.View())
+	drafts, err := amend.EraseSubject{Subject: m.ArrivalID}.Decide(m.Founder.View())
 	if err != nil || !slices.Contains(drafts[0].Fact.(*core.PartsErased).Refs, ref) {
 		t.Errorf("the end of permission is not erased with the arrival: %v", err)
 	}
@@ -129,8 +129,8 @@ func TestALeadsWordDoesNotCoverTheHost(t *testing.T) {
 	id := m.Booked()
 	m.AdvanceTo(fixture.Day(11, 20))
 	m.Lead.Do(bookings.RecordRightToRent{Booking: id})
-	r, b := m.Room(m.RoomInner), m.Booking(id)
-	if note := bookings.RightToRentNote(r, b, m.Instant()); !bookings.RoomRightToRent(r, b, m.Instant()).Due || !strings.Contains(note, "does not give the host legal protection") {
+	r, b := m.Room(m.RoomID), m.Booking(id)
+	if note := bookings.RightToRentNote(r, b, m.Instant()); !bookings.RightToRentOf(r, b, m.Instant()).Due || !strings.Contains(note, "does not give the host legal protection") {
 		t.Error(note)
 	}
 }

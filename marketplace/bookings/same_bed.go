@@ -45,7 +45,7 @@ func twins(v command.View, r *core.Room) (all []otherListing, _ error) {
 		case r == kept:
 			t.booked = other.BookedFrom(core.InstantOf(v.Now()))
 		default:
-			t.booked = append(kept.BookedFrom(core.InstantOf(v.Now())), core.SubtractRanges(rooms.Blocked(kept), core.JoinRanges(f.Blocked))...)
+			t.booked = append(kept.BookedFrom(core.InstantOf(v.Now())), core.SubtractRanges(rooms.BlockedNights(kept), core.JoinRanges(f.Blocked))...)
 		}
 		all = append(all, t)
 	}
@@ -115,10 +115,10 @@ func SameBedDuties(v command.View, r *core.Room) ([]core.Draft, error) {
 		for _, b := range r.Bookings { // both guests' leads have a task about that
 			is = core.SubtractRanges(is, core.JoinRanges([]core.Range{b.Held}))
 		}
-		if t.Kept != r.ID || slices.Equal(was, is) && len(core.SubtractRanges(is, rooms.Blocked(r))) == 0 {
+		if t.Kept != r.ID || slices.Equal(was, is) && len(core.SubtractRanges(is, rooms.BlockedNights(r))) == 0 {
 			continue
 		}
-		return slices.Concat(rooms.CalendarDrafts(v, r, core.SubtractRanges(was, is), true), rooms.CalendarDrafts(v, r, core.SubtractRanges(is, rooms.Blocked(r)), false),
+		return slices.Concat(rooms.CalendarDrafts(v, r, core.SubtractRanges(was, is), true), rooms.CalendarDrafts(v, r, core.SubtractRanges(is, rooms.BlockedNights(r)), false),
 			[]core.Draft{{Fact: &core.BedShared{Kept: r.ID, Other: t.Other, Blocked: is}}}), nil
 	}
 	return nil, err

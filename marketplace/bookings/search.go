@@ -2,8 +2,6 @@ package bookings
 
 import (
 	"context"
-	"fmt"
-	"slices"
 	"strings"
 
 	"settle.example/settle/internal/measure"
@@ -40,7 +38,7 @@ type RoomHit struct {
 	Clearance  command.Clearance
 	Findings   rooms.Findings // see [Placement.Check]
 	Trip       rooms.Trip
-	Household  rooms.Notes
+	Household  rooms.HouseholdNotes
 	Adults     int // who live in the home
 	Children   int
 
@@ -50,216 +48,13 @@ type RoomHit struct {
 	Warning string // in a search for a guest, the open incidents and unhappy answers about its host that the reader may know of
 }
 
-// SearchWay is a modified search that finds rooms.
-type SearchWay struct {
-	Words  string // what changes: "Stay for 28 nights at least, until 7 June 2026"
-	Search core.RoomSearch
-	Rooms  int // that it finds, up to the search's limit
-}
-
-// maxSearchWays is how many ways are offered at once.
-const maxSearchWays = 5
-
-// WaysToRooms suggests changes to a search that found nothing. It tries the smallest single changes first: length and
-// dates, distance, one condition fewer, rent. If none helps, it combines them. Every suggestion was run with find and
-// has results.
-func WaysToRooms(ctx context.Context, s core.RoomSearch, find func(context.Context, core.RoomSearch) ([]RoomHit, error)) ([]SearchWay, error) {
-	w := &searchWays{ctx: ctx, find: find}
-	if s.Dates != (core.Range{}) {
-		w.fitLength(s)
-		w.shorter(s)
-		w.moved(s)
-	}
-	w.wider(s)
-	w.fewer(s)
-	w.dearer(s)
-	if len(w.all) == 0 {
-		w.several(s)
-	}
-	return w.all[:min(len(w.all), maxSearchWays)], w.err
-}
-
-type searchWays struct {
-	ctx  context.Context //nolint:containedctx // lives for one call of WaysToRooms
-	find func(context.Context, core.RoomSearch) ([]RoomHit, error)
-	all  []SearchWay
-	err  error
-}
-
-// try adds a modified search to the suggestions if it finds rooms.
-func (w *searchWays) try(words string, s core.RoomSearch) bool {
-	hits := w.ask(s)
-	if len(hits) > 0 {
-		w.all = append(w.all, SearchWay{words, s, len(hits)})
-	}
-	return len(hits) > 0
-}
-
-func (w *searchWays) ask(s core.RoomSearch) []RoomHit {
-	if w.err != nil {
-		return nil
-	}
-	hits, err := w.find(w.ctx, s)
-	w.err = err
-	return hits
-}
-
-// fitLength adjusts the stay to the rooms' minimum or maximum length.
-func (w *searchWays) fitLength(s core.RoomSearch) {
-	whenever := s
-	whenever.Dates = core.Range{}
-	var least, most []int
-	for _, h := range w.ask(whenever) {
-		switch n := s.Dates.Nights(); {
-		case h.MinNights > n:
-			least = append(least, h.MinNights)
-		case h.MaxNights > 0 && h.MaxNights < n:
-			most = append(most, -h.MaxNights)
-		}
-	}
-	for _, lengths := range [][]int{least, most} {
-		slices.Sort(lengths) // the nearest to what was asked for first
-		lengths = slices.Compact(lengths)
-		for _, n := range lengths[:min(len(lengths), 3)] {
-			words, changed := "Extend the stay to %s, until %s", s
-			if n < 0 {
-				n, words = -n, "Shorten the stay to %s, until %s"
-			}
-			changed.Dates.To = s.Dates.From + core.Date(n)
-			if changed.Dates.Valid() && w.try(fmt.Sprintf(words, core.Count(n, "night"), changed.Dates.To.Long()), changed) {
-				break
-			}
-		}
-	}
-}
-
-// shorter makes the stay up to three nights shorter, at the end or at the beginning, whatever finds rooms first.
-func (w *searchWays) shorter(s core.RoomSearch) {
-	for days := core.Date(1); days <= 3 && int(days) < s.Dates.Nights(); days++ {
-		end, start := s, s
-		end.Dates.To -= days
-		start.Dates.From += days
-		earlier := w.try("Leave on "+end.Dates.To.Long(), end)
-		later := w.try("Arrive on "+start.Dates.From.Long(), start)
-		if earlier || later {
-			return
-		}
-	}
-}
-
-// moved postpones the whole stay if no other change of dates helps.
-func (w *searchWays) moved(s core.RoomSearch) {
-	for _, days := range []core.Date{1, 2, 3, 7, 14, 28} {
-		if len(w.all) > 0 {
-			return
-		}
-		later := s
-		later.Dates.From += days
-		later.Dates.To += days
-		w.try(fmt.Sprintf("Move the stay to start on %s", later.Dates.From.Long()), later)
-	}
-}
-
-// wider tries larger radii.
-func (w *searchWays) wider(s core.RoomSearch) {
-	if !s.Near || s.WithinKM <= 0 {
-		return
-	}
-	for _, km := range []float64{10, 20, 40, 0} {
-		if km != 0 && km <= s.WithinKM {
-			continue
-		}
-		words := "Search any distance"
-		if km != 0 {
-			words = "Search within " + measure.Miles(km)
-		}
-		s.WithinKM = km
-		if w.try(words, s) {
-			return
-		}
-	}
-}
-
-// fewer leaves one condition out.
-func (w *searchWays) fewer(s core.RoomSearch) {
-	if s.Bathroom != core.BathroomUnknown {
-		without := s
-		without.Bathroom = core.BathroomUnknown
-		w.try("Include shared bathrooms", without)
-	}
-	for _, feature := range core.AllFeatures() {
-		if s.Features.Has(feature) {
-			without := s
-			without.Features &^= feature
-			w.try("Without “"+feature.Labels()[0]+"”", without)
-		}
-	}
-	if s.HostOrg != "" {
-		without := s
-		without.HostOrg = ""
-		w.try("Include all organisations", without)
-	}
-	if len(s.Supply) > 0 {
-		without := s
-		without.Supply = nil
-		w.try("Include all types of room", without)
-	}
-	for guests := min(s.Guests-1, 4); guests > 0; guests-- {
-		s.Guests = guests
-		if w.try("Search for "+core.Count(guests, "guest"), s) {
-			return
-		}
-	}
-}
-
-// dearer takes the limit off the rent, and says what the cheapest room costs.
-func (w *searchWays) dearer(s core.RoomSearch) {
-	if s.MaxWeek <= 0 {
-		return
-	}
-	s.MaxWeek = 0
-	hits := w.ask(s)
-	if len(hits) == 0 {
-		return
-	}
-	cheapest := slices.MinFunc(hits, func(a, b RoomHit) int { return int(a.Week - b.Week) }).Week
-	s.MaxWeek = (cheapest + 99) / 100 * 100
-	w.try("Include rents up to "+s.MaxWeek.Week(), s)
-}
-
-// several drops, cumulatively, the conditions, the rent limit, the distance and finally half of the nights.
-func (w *searchWays) several(s core.RoomSearch) {
-	if s.Features != 0 || s.Bathroom != core.BathroomUnknown || s.HostOrg != "" || len(s.Supply) > 0 {
-		s.Features, s.Bathroom, s.HostOrg, s.Supply = 0, core.BathroomUnknown, "", nil
-		if w.try("Remove room filters", s) {
-			return
-		}
-	}
-	if s.MaxWeek > 0 {
-		s.MaxWeek = 0
-		if w.try("Remove room filters and rent limit", s) {
-			return
-		}
-	}
-	if s.WithinKM > 0 {
-		s.WithinKM = 0
-		if w.try("Search by dates only", s) {
-			return
-		}
-	}
-	if n := s.Dates.Nights(); n > 1 {
-		s.Dates.To = s.Dates.From + core.Date(n/2)
-		w.try("Search for the first "+core.Count(n/2, "night")+" only", s)
-	}
-}
-
 // EarthRadiusKM is the mean radius of the earth (IUGG).
 const EarthRadiusKM = measure.EarthRadiusKM
 
 // Vacancies returns the runs of nights within which the room can be requested and nobody else is asking. The length of
 // the stay, the number of guests and the home's limit remain to be checked.
 func Vacancies(r *core.Room, sys *core.System, now core.Instant) []core.Range {
-	if p := (Placement{Room: r, System: sys, Now: now}); p.Check(rooms.Listing) != 0 {
+	if p := (Placement{Room: r, System: sys, Now: now}); p.Check(rooms.ListingFindings) != 0 {
 		return nil
 	}
 	var taken []core.Range
@@ -305,4 +100,41 @@ func HiddenRooms(ctx context.Context, list func(context.Context, rooms.RoomFilte
 // Facts returns what a [Placement] needs to know about a room that a search found.
 func (h *RoomHit) Facts() *core.RoomFacts {
 	return &core.RoomFacts{Guests: h.Sleeps, Features: h.Features, Bathroom: h.Bathroom}
+}
+
+// AlternativeSearch asks for rooms that are free for what is left of the booking's nights, near its room; ok is false
+// where nothing is left.
+func AlternativeSearch(r *core.Room, b *core.Booking, today core.Date) (s RoomSearch, ok bool) {
+	dates := core.Range{max(b.Dates.From, today), b.Dates.To}
+	if dates.Nights() <= 0 {
+		return RoomSearch{}, false
+	}
+	return RoomSearch{
+		Dates: dates, Near: true, Lat: float64(r.Facts.Cell.Lat) / 100, Lon: float64(r.Facts.Cell.Lon) / 100,
+		Guests: len(b.Guests()), For: b.Guests(), Suggest: true, Limit: 100,
+	}, true
+}
+
+// RoomSearch asks for free rooms. Zero fields do not restrict.
+type RoomSearch struct {
+	Dates    core.Range
+	Near     bool
+	Lat, Lon float64
+	WithinKM float64
+	MaxWeek  core.Pence
+	Features core.Features
+	Bathroom core.Bathroom
+	Supply   []core.Supply
+	HostOrg  string
+	Guests   int
+	Limit    int // 50 when zero, at most 500
+
+	// For is the arrivals who need the room. Each result then has the findings for them.
+	For []core.ID
+	// Suggest leaves out the rooms that Settle never suggests, and puts those with the least doubt first.
+	Suggest bool
+	// Workplace is the code of the site to give journeys to, if the search is not For anyone.
+	Workplace string
+	// ShortNotice adds, after the others, the rooms that only fail on their host's notice period.
+	ShortNotice bool
 }

@@ -37,10 +37,10 @@ func (c RemoveGuest) Decide(v command.View) ([]core.Draft, error) {
 	case was != nil && *was == *fact:
 		return nil, nil
 	case was == nil && len(b.Guests()) == 1:
-		return nil, command.Instead(v, core.Errorf(core.Refused, "This is the only guest on the booking."), append(endings(b, core.ReasonPlansChanged),
+		return nil, command.SuggestInstead(v, core.Errorf(core.Refused, "This is the only guest on the booking."), append(endings(b, core.ReasonPlansChanged),
 			command.Way{Label: "Record departure", Say: "Record their departure instead.", Do: MarkLeft{Booking: b.ID, On: c.On}})...)
 	case b.State == core.StateDraft, b.ArrivedOn.IsZero() && !b.StateAt(core.InstantOf(v.Now())).In(sharedStates...):
-		return nil, refuse(v, b, r)
+		return nil, refuseInState(v, b, r)
 	}
 	if err := c.checkDate(v, b); err != nil {
 		return nil, err
@@ -94,7 +94,7 @@ func (c RestoreGuest) Decide(v command.View) ([]core.Draft, error) {
 		}
 		placement := Placing(r, b, ahead)
 		placement.Party.People++
-		if err := cmp.Or(err, placement.refuse(v, rooms.Rejoining)); err != nil {
+		if err := cmp.Or(err, placement.refuse(v, rooms.WhenRejoining)); err != nil {
 			return nil, err
 		}
 	}
@@ -159,7 +159,7 @@ func OwnNights(nights core.Range, guest core.ID, left []core.GuestLeft) core.Ran
 			nights.To = min(nights.To, left[i].On)
 		}
 	}
-	return core.Some(nights)
+	return core.RangeOrZero(nights)
 }
 
 // AllGuests names everyone who is on the booking, as far as the user may know.
@@ -194,4 +194,26 @@ func LandTogether(v command.View, b *core.Booking, a *core.Arrival) bool {
 		other, err := v.Arrival(id)
 		return err != nil || other.Facts.Wanted().From != a.Facts.Wanted().From
 	})
+}
+
+// carryChecks drafts the right to rent checks that a booking lacks, and that its guests had before someone joined them.
+func carryChecks(v command.View, r *core.Room, next *core.Booking) (drafts []core.Draft, _ error) {
+	old, err := takenOver(v, r, next)
+	if old == nil || !old.IsJoinedBy(&next.Facts) {
+		return nil, err
+	}
+	opened := *old
+	if err := opened.OpenChecks(v.Opened); err != nil {
+		return nil, err
+	}
+	for i, id := range old.Facts.People {
+		check, adult := opened.CheckOf(i+1), slices.Index(next.Facts.People, id)+1
+		if adult == 0 || check.On <= next.CheckOf(adult).On {
+			continue
+		}
+		again := RecordRightToRent{Adult: adult, On: check.On, ByAgent: check.Agent, Unlimited: check.Permission == permissionUnlimited}
+		again.Until, _ = core.ParseDate(check.Permission) // zero where it was not said
+		drafts = append(drafts, again.draft(r, next))
+	}
+	return drafts, nil
 }

@@ -33,7 +33,7 @@ func (c AddGuest) Decide(v command.View) ([]core.Draft, error) {
 	nights := core.Range{cmp.Or(c.From, max(first, a.Facts.Wanted().From)), b.Dates.To}
 	switch {
 	case !b.State.In(core.StateConfirmed, core.StateArrived):
-		return nil, refuse(v, b, r)
+		return nil, refuseInState(v, b, r)
 	case nights.From < first || nights.Nights() <= 0:
 		return nil, core.Errorf(core.Invalid, "Choose a first night during this booking (%s). It cannot be in the past.", b.Dates).On("from")
 	}
@@ -65,7 +65,7 @@ func makeWay(v command.View, b *core.Booking, r *core.Room, request *core.Bookin
 		return nil, nil
 	}
 	if b.ArrivalOverdue(core.DateOf(v.Now())) {
-		return nil, command.Offering(v, core.Errorf(core.Invalid, "Record the arrival of the guests who are already booked, then add the new guest."), arrivalWay(v, b))
+		return nil, command.AttachWay(v, core.Errorf(core.Invalid, "Record the arrival of the guests who are already booked, then add the new guest."), arrivalWay(v, b))
 	}
 	c := ProposeChange{Dates: core.Range{b.Dates.From, request.Dates.From}, Week: b.Week}
 	fact := &core.ChangeProposed{Booking: b.ID, Side: core.SideGuest, Dates: c.Dates, Week: b.UnchangedWeek(), Deadline: request.Deadline}
@@ -86,7 +86,7 @@ func answerWith(r *core.Room, request *core.Booking, agree bool, now core.Instan
 func (p *party) offerFreeBed(v command.View, r *core.Room, nights core.Range, refusal *core.Error) *core.Error {
 	for _, b := range r.Bookings {
 		if p.People == 1 && r.Facts.Bed != core.BedDouble && b.Promised() && b.Dates.From <= nights.From && nights.From < b.Dates.To {
-			return command.Instead(v, refusal, command.Way{
+			return command.SuggestInstead(v, refusal, command.Way{
 				Label: "Ask to share the room", Do: AddGuest{Booking: b.ID, Arrival: p.Arrivals[0], From: nights.From},
 				Say: "The room has space for another guest until " + b.Dates.To.Long() + ", if everyone agrees to share.",
 			})

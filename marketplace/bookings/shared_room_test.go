@@ -10,6 +10,7 @@ import (
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/markettest"
+	"settle.example/settle/marketplace/nights"
 	"settle.example/settle/marketplace/rooms"
 )
 
@@ -46,7 +47,7 @@ func (s *twinRoom) bedGaps(arrival core.ID) (all []command.Gap) {
 func TestClosingOneGuestNeverOffersToCancelForBoth(t *testing.T) {
 	s := newTwinRoom(t, 0)
 	s.lead.Do(arrivals.CloseArrival{Arrival: s.ada, Reason: core.ReasonArrivalCancelled})
-	ways := arrivals.Ways(s.lead.View(), &s.bedGaps(s.ada)[0], s.ada)
+	ways := arrivals.GapWays(s.lead.View(), &s.bedGaps(s.ada)[0], s.ada)
 	expect.Len(t, ways, 1)
 	s.lead.Do(ways[0].Do)
 	expect.Equal(t, s.Booking(s.stay).Guests(), []core.ID{s.bea})
@@ -54,7 +55,7 @@ func TestClosingOneGuestNeverOffersToCancelForBoth(t *testing.T) {
 	expect.Len(t, s.bedGaps(s.bea), 0)
 
 	s.lead.Do(arrivals.CloseArrival{Arrival: s.bea, Reason: core.ReasonArrivalCancelled})
-	s.lead.Do(arrivals.Ways(s.lead.View(), &s.bedGaps(s.bea)[0], s.bea)[0].Do)
+	s.lead.Do(arrivals.GapWays(s.lead.View(), &s.bedGaps(s.bea)[0], s.bea)[0].Do)
 	expect.Equal(t, s.Booking(s.stay).State, core.StateCancelled)
 }
 
@@ -65,11 +66,11 @@ func TestOneGuestMovesOutAndTheRoomCountsAsBefore(t *testing.T) {
 
 	s.AdvanceTo(s.dates.From + 10)
 	s.host.Do(bookings.MarkArrived{Booking: s.stay, On: s.dates.From})
-	total := bookings.Total(s.Booking(s.stay))
+	total := nights.TotalRent(s.Booking(s.stay))
 	s.host.Do(bookings.RemoveGuest{Booking: s.stay, Arrival: s.ada, On: s.dates.From + 7})
 	b := s.Booking(s.stay)
 	expect.Equal(t, b.Held, s.dates)
-	expect.Equal(t, bookings.Total(b), total)
+	expect.Equal(t, nights.TotalRent(b), total)
 	expect.Len(t, bookings.AdultChecks(b, s.Today()), 1)
 	expect.Len(t, s.bedGaps(s.bea), 0)
 	expect.Equal(t, s.bedGaps(s.ada)[0].Nights, core.Range{From: s.dates.From + 7, To: s.dates.To})

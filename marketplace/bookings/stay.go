@@ -42,16 +42,16 @@ func (c MarkArrived) Decide(v command.View) ([]core.Draft, error) {
 	switch state := b.StateAt(now); {
 	case c.AsPlanned && c.On == b.ArrivedOn:
 		return nil, nil
-	case c.AsPlanned && (state != core.StateConfirmed || c.On != b.Dates.From && c.On != BookingProbableFirstNight(v, b)):
+	case c.AsPlanned && (state != core.StateConfirmed || c.On != b.Dates.From && c.On != firstNightDate(v, b)):
 		return nil, errNotAsPlanned()
 	case state == core.StateDraft, c.On >= today && !b.Promised() && m.Came.IsZero():
 		undo := command.Way{Label: "Undo no-show", Say: "If the guest has now come, undo the no-show first.", Do: UndoDeparture{Booking: b.ID}}
-		if e := command.Instead(v, stateError(b, now), undo); state == core.StateNoShow && command.WayIn(e) != nil {
+		if e := command.SuggestInstead(v, stateError(b, now), undo); state == core.StateNoShow && command.WayIn(e) != nil {
 			return nil, e
 		}
-		return nil, refuse(v, b, r) // a guest for tonight needs held nights
+		return nil, refuseInState(v, b, r) // a guest for tonight needs held nights
 	case state == core.StateAccepted && guest:
-		return nil, command.Instead(v, core.Errorf(core.Refused, "The booking has not been confirmed yet."), command.Way{Label: "Confirm booking", Say: "Confirm the booking first.", Do: ConfirmBooking{Booking: b.ID}})
+		return nil, command.SuggestInstead(v, core.Errorf(core.Refused, "The booking has not been confirmed yet."), command.Way{Label: "Confirm booking", Say: "Confirm the booking first.", Do: ConfirmBooking{Booking: b.ID}})
 	case c.On == b.ArrivedOn && m.Came == c.On && !overrules:
 		return nil, nil // already recorded
 	}
@@ -134,11 +134,11 @@ func (c MarkLeft) Decide(v command.View) ([]core.Draft, error) {
 	case c.AsPlanned && (!b.LeftOn.IsZero() || c.On != b.Dates.To):
 		return nil, errNotAsPlanned()
 	case b.ArrivedOn.IsZero() && (b.State == core.StateConfirmed || b.State != core.StateDraft && b.Dates.From <= today):
-		return nil, command.Instead(v, core.Errorf(core.Refused, "The guest’s arrival has not been recorded."),
+		return nil, command.SuggestInstead(v, core.Errorf(core.Refused, "The guest’s arrival has not been recorded."),
 			command.Way{Label: "Record arrival", Say: "Record their arrival first.", Do: arrivalWay(v, b).Do},
 			command.Way{Label: "Cancel booking", Say: "Cancel the booking if they are not coming.", Do: CancelBooking{Booking: b.ID, Reason: c.Reason}})
 	case b.ArrivedOn.IsZero():
-		return nil, refuse(v, b, r)
+		return nil, refuseInState(v, b, r)
 	case c.On < b.ArrivedOn:
 		return nil, core.Errorf(core.Invalid, "The guest arrived on %s, so they cannot have left on %s. Correct the date.", b.ArrivedOn.Long(), c.On.Long()).On("on")
 	}
@@ -172,7 +172,7 @@ func markDeparture(b *core.Booking, room core.ID, c MarkLeft, last, today core.D
 		if drafts = markArrival(b, room, b.ArrivedOn, today); len(drafts) == 0 {
 			return nil
 		}
-		m = core.Marked{State: core.StateArrived, Came: drafts[0].Fact.(*core.BookingArrivedOn).On}
+		m = core.MarkedStay{State: core.StateArrived, Came: drafts[0].Fact.(*core.BookingArrivedOn).On}
 	}
 	if m.State != core.StateArrived && m.State != core.StateEndedEarly && m.State != core.StateCompleted || m.Came.IsZero() || last < m.Came {
 		return drafts
@@ -222,15 +222,15 @@ type NoteStay struct {
 
 // Decide implements [command.Command].
 func (c NoteStay) Decide(v command.View) ([]core.Draft, error) {
-	drafts, err := c.DecideInner(v)
+	drafts, err := c.DecideWithoutTerms(v)
 	if err != nil {
 		return nil, err
 	}
 	return WithTerms(v, drafts, core.ID{})
 }
 
-// DecideInner is Decide for a caller that applies [WithTerms] to all its drafts, or needs no terms.
-func (c NoteStay) DecideInner(v command.View) ([]core.Draft, error) {
+// DecideWithoutTerms is Decide for a caller that applies [WithTerms] to all its drafts, or needs no terms.
+func (c NoteStay) DecideWithoutTerms(v command.View) ([]core.Draft, error) {
 	r, err := v.Room(c.Room)
 	if err != nil {
 		return nil, err
@@ -271,7 +271,7 @@ func (c *RequestBooking) split(today core.Date) (over, ahead core.Range) {
 	if !c.Booking.IsZero() || c.Dates.From >= today {
 		return core.Range{}, c.Dates
 	}
-	return core.Range{c.Dates.From, min(c.Dates.To, today)}, core.Some(core.Range{today, c.Dates.To})
+	return core.Range{c.Dates.From, min(c.Dates.To, today)}, core.RangeOrZero(core.Range{today, c.Dates.To})
 }
 
 // note drafts a StayNoted for past nights that were agreed outside Settle, for example by telephone.

@@ -21,19 +21,19 @@ type StayDays struct {
 	OnlyRent  bool // the landing is not known, so the recorded night may be one that was kept empty
 }
 
-// DaysOf returns the days of a booking whose guests are due at some times. Without those, it is as recorded or booked.
-func DaysOf(b *BookingRow, guests []core.Due) StayDays {
+// StayDaysOfRow returns the days of a booking whose guests are due at some times. Without those, it is as recorded or booked.
+func StayDaysOfRow(b *BookingRow, dues []core.Due) StayDays {
 	paid := core.Range{cmp.Or(b.ArrivedOn, b.Dates.From), cmp.Or(b.LeftOn, b.Dates.To)}
 	d := StayDays{Booked: b.Dates, Paid: paid, MovesIn: paid.From, Recorded: !b.ArrivedOn.IsZero()}
-	if len(guests) == 0 {
+	if len(dues) == 0 {
 		d.OnlyRent = d.Recorded && b.ArrivedOn == b.Dates.From
 		return d
 	}
-	switch first := MarketplaceFirstNightOf(b.Dates, guests); {
+	switch first := FirstNightFromDues(b.Dates, dues); {
 	case !d.Recorded && b.State.In(core.StateRequested, core.StateAccepted, core.StateConfirmed):
 		d.Paid.From, d.MovesIn, d.Undecided = first.On, first.AtDoor, first.Undecided
 		if first.Undecided { // even if that is after the last night
-			d.MovesIn = firstToLand(guests).Date()
+			d.MovesIn = FirstToLand(dues).Date()
 		}
 	case b.ArrivedOn == first.On && first.AtDoor <= paid.To: // any other recorded night wins
 		d.MovesIn = first.AtDoor
@@ -43,8 +43,8 @@ func DaysOf(b *BookingRow, guests []core.Due) StayDays {
 
 // EmptyUntil returns the first night that a late guest can sleep in a room, if its rent starts earlier. Otherwise it is zero.
 // Unlike MovesIn, it is the night before for someone who lands after midnight. arrived is zero if it has not been recorded.
-func EmptyUntil(booked core.Range, arrived core.Date, theGuests []core.Due) core.Date {
-	first, night := MarketplaceFirstNightOf(booked, theGuests), guests.NightOf(firstToLand(theGuests))
+func EmptyUntil(booked core.Range, arrived core.Date, dues []core.Due) core.Date {
+	first, night := FirstNightFromDues(booked, dues), guests.NightOf(FirstToLand(dues))
 	recordWins := !arrived.IsZero() && (arrived != first.On || first.AtDoor == first.On)
 	if recordWins || first.BeforeWork || night <= cmp.Or(arrived, booked.From) {
 		return 0
@@ -63,17 +63,17 @@ func (d StayDays) Arrival(label string) (string, core.Date) {
 	return label, d.MovesIn
 }
 
-// Landed is [core.Booking.WithDues] for a command. It adds nothing if a guest's record cannot be read.
-func Landed(v command.View, b *core.Booking) *core.Booking { return b.WithDues(readDues(v, b)) }
+// WithLandings is [core.Booking.WithDues] for a command. It adds nothing if a guest's record cannot be read.
+func WithLandings(v command.View, b *core.Booking) *core.Booking { return b.WithDues(readDues(v, b)) }
 
-// Days follows the landing in each booking that the store shows, and in one from [Landed].
-func Days(b *core.Booking) StayDays {
-	return DaysOf(&BookingRow{State: b.State, Dates: b.Dates, ArrivedOn: b.ArrivedOn, LeftOn: b.LeftOn}, b.Dues)
+// StayDaysOf follows the landing in each booking that the store shows, and in one from [WithLandings].
+func StayDaysOf(b *core.Booking) StayDays {
+	return StayDaysOfRow(&BookingRow{State: b.State, Dates: b.Dates, ArrivedOn: b.ArrivedOn, LeftOn: b.LeftOn}, b.Dues)
 }
 
-// DaysFor returns one guest's days. A sharer who lands later moves in then, but the room's rent does not wait for her.
-func DaysFor(b *core.Booking, guest core.ID) StayDays {
-	d := Days(b)
+// StayDaysFor returns one guest's days. A sharer who lands later moves in then, but the room's rent does not wait for her.
+func StayDaysFor(b *core.Booking, guest core.ID) StayDays {
+	d := StayDaysOf(b)
 	i := slices.IndexFunc(b.Dues, func(due core.Due) bool { return due.Guest == guest })
 	if i >= 0 && len(b.Dues) > 1 && !b.Dues[i].ForWork {
 		d.MovesIn = max(d.MovesIn, b.Dues[i].At.Date())
@@ -87,17 +87,11 @@ func FirstToCome(b *core.Booking, names []string) (first []string) {
 		return nil
 	}
 	for i, guest := range b.Facts.People {
-		if slices.Contains(b.Guests(), guest) && DaysFor(b, guest).MovesIn == Days(b).MovesIn {
+		if slices.Contains(b.Guests(), guest) && StayDaysFor(b, guest).MovesIn == StayDaysOf(b).MovesIn {
 			first = append(first, names[i])
 		}
 	}
 	return first
-}
-
-// Expected returns the nights from the one on which rent starts until the guests left or are due to, and their rent.
-func Expected(b *core.Booking) (core.Range, core.Pence) {
-	nights := Days(b).Paid
-	return nights, TotalIf(b, nights, b.Week, 0)
 }
 
 // DueOn returns the day on which the first guest of a confirmed booking moves in.

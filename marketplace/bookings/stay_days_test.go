@@ -38,7 +38,7 @@ func TestAStaysThreeFirstDays(t *testing.T) {
 		if c.recorded != notRecorded {
 			b.State, b.ArrivedOn = core.StateArrived, from+c.recorded
 		}
-		days := bookings.Days(b.WithDues(c.guests))
+		days := bookings.StayDaysOf(b.WithDues(c.guests))
 		label, _ := days.Arrival("Arrived")
 		expect.Equal(t, []any{days.Booked.From, days.Paid.From, days.MovesIn, label}, []any{from, from + c.rent, from + c.movesIn, c.label}, name)
 	}
@@ -49,8 +49,8 @@ func TestASharerWhoLandsLaterHasHerOwnDay(t *testing.T) {
 	booked := core.Booking{State: core.StateArrived, Dates: core.Range{From: from, To: from + 28}, ArrivedOn: from}
 	booked.Facts.People = []core.ID{ada, bina}
 	b := booked.WithDues([]core.Due{{Guest: ada, At: core.LandingOn(from + 7)}, {Guest: bina, At: core.LandingOn(from)}})
-	expect.Equal(t, bookings.DaysFor(b, ada).MovesIn, from+7)
-	expect.Equal(t, bookings.DaysFor(b, ada).Paid.From, from)
+	expect.Equal(t, bookings.StayDaysFor(b, ada).MovesIn, from+7)
+	expect.Equal(t, bookings.StayDaysFor(b, ada).Paid.From, from)
 	expect.Equal(t, bookings.FirstToCome(b, []string{"Ada", "Bina"}), []string{"Bina"})
 	checks := bookings.AdultChecks(b, from+1)
 	expect.Equal(t, []core.Date{checks[0].DueBy, checks[1].DueBy}, []core.Date{from + 7, from})

@@ -20,8 +20,8 @@ func (d *Dispute) Words(who string) string {
 	return fmt.Sprintf("%s %s. Nights and rent are being counted as if the guest %s, as planned.", who, d.theirs, d.counted)
 }
 
-// BookingDispute returns what the guest's lead has to decide, or nil. Recording either date again decides it.
-func BookingDispute(b *core.Booking) *Dispute {
+// DisputeOf returns what the guest's lead has to decide, or nil. Recording either date again decides it.
+func DisputeOf(b *core.Booking) *Dispute {
 	came, left := b.Reports.Came, b.Reports.Left
 	switch {
 	case b.ArrivedOn.IsZero() || b.ArrivedOn == b.LeftOn: // no nights are counted

@@ -13,11 +13,11 @@ import (
 )
 
 func comes(p *fixture.Planned, day core.Date) command.Command {
-	return bookings.MarkArrived{Booking: p.BookingInner, On: p.Dates.From + day}
+	return bookings.MarkArrived{Booking: p.BookingID, On: p.Dates.From + day}
 }
 
 func leaves(p *fixture.Planned, day core.Date) command.Command {
-	return bookings.MarkLeft{Booking: p.BookingInner, On: p.Dates.From + day}
+	return bookings.MarkLeft{Booking: p.BookingID, On: p.Dates.From + day}
 }
 
 // disagreements return what the host knows and what the lead assumes, 30 days after the first of 28 nights.
@@ -27,10 +27,10 @@ var disagreements = map[string]struct {
 	known, assumed int // nights
 }{
 	"cancelled": {func(p *fixture.Planned) (command.Command, command.Command) {
-		return bookings.CancelBooking{Booking: p.BookingInner, Reason: core.ReasonOther}, comes(p, 0)
+		return bookings.CancelBooking{Booking: p.BookingID, Reason: core.ReasonOther}, comes(p, 0)
 	}, "Hana cancelled", 0, 28},
 	"no-show": {func(p *fixture.Planned) (command.Command, command.Command) {
-		return bookings.MarkNoShow{Booking: p.BookingInner}, comes(p, 0)
+		return bookings.MarkNoShow{Booking: p.BookingID}, comes(p, 0)
 	}, "did not arrive", 0, 28},
 	"came late": {func(p *fixture.Planned) (command.Command, command.Command) { return comes(p, 2), comes(p, 0) }, "guest arrived on", 26, 28},
 	"left early": {func(p *fixture.Planned) (command.Command, command.Command) {
@@ -43,9 +43,9 @@ var disagreements = map[string]struct {
 
 func wantNights(p *fixture.Planned, t *testing.T, want int) {
 	t.Helper()
-	nights, _ := nights.SleptBy(p.Booking(p.BookingInner), p.Today())
+	nights, _ := nights.SleptBy(p.Booking(p.BookingID), p.Today())
 	expect.Equal(t, nights, want)
-	expect.Equal(t, bookings.BookingDispute(p.Booking(p.BookingInner)) == nil, true)
+	expect.Equal(t, bookings.DisputeOf(p.Booking(p.BookingID)) == nil, true)
 	p.CheckRefold(1, 3)
 }
 
@@ -64,7 +64,7 @@ func TestAKnownFactCountsOrTheLeadDecides(t *testing.T) {
 						p.Then(p.Lead, assumed).Then(p.Host, known)
 					}
 					p.Lead.Online()
-					d := bookings.BookingDispute(p.Booking(p.BookingInner))
+					d := bookings.DisputeOf(p.Booking(p.BookingID))
 					if d == nil {
 						wantNights(p, t, c.known)
 						return
@@ -92,19 +92,19 @@ func TestACorrectionIsNoDispute(t *testing.T) {
 func TestAListThatWasLeftOpenOverrulesNobody(t *testing.T) {
 	p := fixture.NewPlanned(t)
 	p.AdvanceTo(p.Dates.To)
-	_, err := p.Then(p.Host, comes(p, 2)).Lead.Try(bookings.MarkArrived{Booking: p.BookingInner, On: p.Dates.From, AsPlanned: true})
+	_, err := p.Then(p.Host, comes(p, 2)).Lead.Try(bookings.MarkArrived{Booking: p.BookingID, On: p.Dates.From, AsPlanned: true})
 	expect.Equal(t, core.CodeOf(err), core.Changed)
-	_, err = p.Then(p.Host, leaves(p, 9)).Lead.Try(bookings.MarkLeft{Booking: p.BookingInner, On: p.Dates.To, AsPlanned: true})
+	_, err = p.Then(p.Host, leaves(p, 9)).Lead.Try(bookings.MarkLeft{Booking: p.BookingID, On: p.Dates.To, AsPlanned: true})
 	expect.Equal(t, core.CodeOf(err), core.Changed)
 }
 
 func TestAnArrivalIsStillOnlyAssumedAfterOneWasUndone(t *testing.T) {
 	p := fixture.NewPlanned(t)
 	p.AdvanceTo(p.Dates.From + 3)
-	p.Then(p.Host, comes(p, -1)).Then(p.Host, bookings.UndoArrival{Booking: p.BookingInner})
+	p.Then(p.Host, comes(p, -1)).Then(p.Host, bookings.UndoArrival{Booking: p.BookingID})
 	p.Lead.Offline()
-	p.Then(p.Host, bookings.CancelBooking{Booking: p.BookingInner, Reason: core.ReasonOther})
-	p.Then(p.Lead, bookings.MarkArrived{Booking: p.BookingInner, On: p.Dates.From, AsPlanned: true})
+	p.Then(p.Host, bookings.CancelBooking{Booking: p.BookingID, Reason: core.ReasonOther})
+	p.Then(p.Lead, bookings.MarkArrived{Booking: p.BookingID, On: p.Dates.From, AsPlanned: true})
 	p.Lead.Online()
-	expect.Equal(t, bookings.BookingDispute(p.Booking(p.BookingInner)) != nil, true)
+	expect.Equal(t, bookings.DisputeOf(p.Booking(p.BookingID)) != nil, true)
 }

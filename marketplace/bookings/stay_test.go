@@ -20,7 +20,7 @@ func TestStay(t *testing.T) {
 	try := func(c command.Command, code core.Code, want string) {
 		t.Helper()
 		_, err := m.Lead.Try(c)
-		fixture.Sentence(t, err, code, want)
+		fixture.ExpectError(t, err, code, want)
 	}
 	try(bookings.MarkArrived{Booking: id, On: first}, core.Invalid, "7 December 2026 is in the future.")
 	try(bookings.MarkNoShow{Booking: id}, core.Refused, "Wait until the first night (7 December 2026)")
@@ -41,7 +41,7 @@ func TestStay(t *testing.T) {
 	if b.State != core.StateEndedEarly || b.LeftOn != first+9 || b.Held != (core.Range{From: first, To: first + 9}) {
 		t.Errorf("left early it is %v, left on %s, holds %v", b.State, b.LeftOn.Long(), b.Held)
 	}
-	if r := m.Room(m.RoomInner); !r.Free(core.Range{From: first + 9, To: last}) {
+	if r := m.Room(m.RoomID); !r.Free(core.Range{From: first + 9, To: last}) {
 		t.Error("the nights after an early departure are not free")
 	}
 	m.Lead.Do(bookings.MarkLeft{Booking: id, On: first + 8})
@@ -56,11 +56,11 @@ func TestNoShow(t *testing.T) {
 	id := m.Booked()
 	m.AdvanceTo(m.Dates.From)
 	m.Host.Do(bookings.MarkNoShow{Booking: id})
-	if b := m.Booking(id); b.State != core.StateNoShow || b.Held.Nights() > 0 || !m.Room(m.RoomInner).Free(m.Dates) {
+	if b := m.Booking(id); b.State != core.StateNoShow || b.Held.Nights() > 0 || !m.Room(m.RoomID).Free(m.Dates) {
 		t.Errorf("it is %v and holds %v", b.State, b.Held)
 	}
 	_, err := m.Host.Try(bookings.MarkArrived{Booking: id})
-	fixture.Sentence(t, err, core.Refused, "the booking’s status is “Did not arrive”.")
+	fixture.ExpectError(t, err, core.Refused, "the booking’s status is “Did not arrive”.")
 }
 
 func TestMoveBooking(t *testing.T) {
@@ -68,11 +68,11 @@ func TestMoveBooking(t *testing.T) {
 		m := fixture.NewMarket(t)
 		id := m.Booked()
 		other := m.Founder.Room()
-		_, err := m.Lead.Try(bookings.RequestBooking{Room: other, Arrivals: []core.ID{m.ArrivalInner}, Dates: m.Dates})
-		fixture.Sentence(t, err, core.Refused, "already has a room on some of these nights")
-		to := m.Lead.Do(bookings.RequestBooking{Room: other, Arrivals: []core.ID{m.ArrivalInner}, Dates: m.Dates, Instead: id}).Began[0]
+		_, err := m.Lead.Try(bookings.RequestBooking{Room: other, Arrivals: []core.ID{m.ArrivalID}, Dates: m.Dates})
+		fixture.ExpectError(t, err, core.Refused, "already has a room on some of these nights")
+		to := m.Lead.Do(bookings.RequestBooking{Room: other, Arrivals: []core.ID{m.ArrivalID}, Dates: m.Dates, Instead: id}).Began[0]
 		_, err = m.Lead.Try(bookings.MoveBooking{Booking: id, To: to})
-		fixture.Sentence(t, err, core.Refused, "has not accepted the request for the new room yet")
+		fixture.ExpectError(t, err, core.Refused, "has not accepted the request for the new room yet")
 		m.Founder.Do(bookings.AcceptBooking{Booking: to})
 		m.Lead.Do(bookings.MoveBooking{Booking: id, To: to})
 		m.Lead.Do(bookings.ConfirmBooking{Booking: to})
@@ -91,20 +91,20 @@ func TestMoveBooking(t *testing.T) {
 		m.AdvanceTo(m.Dates.From + 5)
 		other := m.Founder.Room()
 		rest := core.Range{From: m.Dates.From + 7, To: m.Dates.To}
-		to := m.Lead.Do(bookings.RequestBooking{Room: other, Arrivals: []core.ID{m.ArrivalInner}, Dates: rest, Instead: id}).Began[0]
+		to := m.Lead.Do(bookings.RequestBooking{Room: other, Arrivals: []core.ID{m.ArrivalID}, Dates: rest, Instead: id}).Began[0]
 		m.Founder.Do(bookings.AcceptBooking{Booking: to})
 		m.Lead.Do(bookings.ConfirmBooking{Booking: to})
 		_, err := m.Lead.Try(bookings.MoveBooking{Booking: id, To: to, On: rest.From})
-		fixture.Sentence(t, err, core.Invalid, "Enter the date the guest moved")
+		fixture.ExpectError(t, err, core.Invalid, "Enter the date the guest moved")
 		m.AdvanceTo(rest.From)
 		_, err = m.Lead.Try(bookings.MoveBooking{Booking: id, To: id})
-		fixture.Sentence(t, err, core.Invalid, "must be a different booking for the same guest")
+		fixture.ExpectError(t, err, core.Invalid, "must be a different booking for the same guest")
 		m.Lead.Do(bookings.MoveBooking{Booking: id, To: to})
 		b := m.Booking(id)
 		if b.State != core.StateMoved || b.LeftOn != rest.From || b.Held.To != rest.From {
 			t.Errorf("it is %v, left on %s, holds %v", b.State, b.LeftOn.Long(), b.Held)
 		}
-		stays := markettest.StaysOf(m.System(), m.Room(m.RoomInner), m.Dates.To)
+		stays := markettest.StaysOf(m.System(), m.Room(m.RoomID), m.Dates.To)
 		expect.Len(t, stays, 1)
 		expect.Equal(t, stays[0].Paid.Nights(), 7)
 		m.CheckRefold(1, 5)
@@ -113,14 +113,14 @@ func TestMoveBooking(t *testing.T) {
 
 func TestLateConfirmationIsAConflict(t *testing.T) {
 	m := fixture.NewMarket(t)
-	id := m.Lead.Request(m.RoomInner, m.ArrivalInner, m.Dates)
+	id := m.Lead.Request(m.RoomID, m.ArrivalID, m.Dates)
 	m.Host.Do(bookings.AcceptBooking{Booking: id})
 	m.Later()
 	m.Lead.Offline()
 	m.Lead.Do(bookings.ConfirmBooking{Booking: id}) // in time, but nobody sees it
 	m.Advance(73 * time.Hour)
 	m.Host.Do(bookings.ReleaseBooking{Booking: id})
-	other := m.Founder.Request(m.RoomInner, m.Founder.Arrival(), m.Dates)
+	other := m.Founder.Request(m.RoomID, m.Founder.Arrival(), m.Dates)
 	m.Host.Do(bookings.AcceptBooking{Booking: other})
 	m.Lead.Online()
 	b := m.Booking(id)
@@ -140,7 +140,7 @@ func TestLateConfirmationIsAConflict(t *testing.T) {
 func TestReleaseElsewhereYieldsToAConfirmation(t *testing.T) {
 	m := fixture.NewMarket(t)
 	laptop := m.Host.Second()
-	id := m.Lead.Request(m.RoomInner, m.ArrivalInner, m.Dates)
+	id := m.Lead.Request(m.RoomID, m.ArrivalID, m.Dates)
 	m.Host.Do(bookings.AcceptBooking{Booking: id})
 	m.Later()
 	m.Lead.Offline()
@@ -163,7 +163,7 @@ func TestReleaseElsewhereYieldsToAConfirmation(t *testing.T) {
 func TestWithdrawalThatTheKeeperDidNotSee(t *testing.T) {
 	m := fixture.NewMarket(t)
 	colleague := m.Join("Ana Costa", "RTP", core.RoleLead)
-	id := m.Lead.Request(m.RoomInner, m.ArrivalInner, m.Dates)
+	id := m.Lead.Request(m.RoomID, m.ArrivalID, m.Dates)
 	m.Later()
 	colleague.Offline()
 	colleague.Do(bookings.WithdrawBooking{Booking: id})
@@ -181,7 +181,7 @@ func TestWithdrawalThatTheKeeperDidNotSee(t *testing.T) {
 func TestDeclineYieldsToTheKeeper(t *testing.T) {
 	m := fixture.NewMarket(t)
 	theirLead := m.Join("Ana Costa", "RXX", core.RoleLead)
-	id := m.Lead.Request(m.RoomInner, m.ArrivalInner, m.Dates)
+	id := m.Lead.Request(m.RoomID, m.ArrivalID, m.Dates)
 	m.Later()
 	theirLead.Offline()
 	theirLead.Do(bookings.DeclineBooking{Booking: id})
@@ -207,7 +207,7 @@ func TestRevocationFreesNoNights(t *testing.T) {
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			m := fixture.NewMarket(t)
-			id := m.Lead.Request(m.RoomInner, m.ArrivalInner, m.Dates)
+			id := m.Lead.Request(m.RoomID, m.ArrivalID, m.Dates)
 			m.Later()
 			m.Host.Do(bookings.AcceptBooking{Booking: id})
 			m.Later()
@@ -258,7 +258,7 @@ func TestCapThatLosesItsEffect(t *testing.T) {
 
 func TestHostileEntriesOnABooking(t *testing.T) {
 	m := fixture.NewMarket(t)
-	id := m.Lead.Request(m.RoomInner, m.ArrivalInner, m.Dates)
+	id := m.Lead.Request(m.RoomID, m.ArrivalID, m.Dates)
 	stranger := m.Join("Eve", "RA2", core.RoleLead|core.RoleHost)
 	facts := m.Booking(id).Facts
 	dates := m.Stay(200, 20)
@@ -288,45 +288,45 @@ func TestHostileEntriesOnABooking(t *testing.T) {
 		{"proposes a change", &core.ChangeProposed{Booking: id, Side: core.SideGuest, Dates: dates, Week: 11000, Deadline: deadline}, "not_allowed"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			ref := stranger.Write(core.Draft{Subject: m.RoomInner, Fact: c.fact})[0]
-			v := fixture.VerdictOn(m.World, m.RoomInner, ref)
+			ref := stranger.Write(core.Draft{Subject: m.RoomID, Fact: c.fact})[0]
+			v := fixture.VerdictOn(m.World, m.RoomID, ref)
 			expect.Equal(t, v.Outcome, core.Void)
 			expect.Equal(t, v.Why, c.want)
 			b := m.Booking(id)
 			expect.Equal(t, b.State, core.StateRequested)
 			expect.AtMost(t, b.Held.Nights(), 0)
-			expect.Len(t, m.Room(m.RoomInner).Bookings, 1)
+			expect.Len(t, m.Room(m.RoomID).Bookings, 1)
 		})
 	}
 	t.Run("a booking that has not arrived", func(t *testing.T) {
-		ref := m.Lead.Write(core.Draft{Subject: m.RoomInner, Fact: &core.BookingConfirmed{Booking: core.ID{8}}})[0]
-		v := fixture.VerdictOn(m.World, m.RoomInner, ref)
+		ref := m.Lead.Write(core.Draft{Subject: m.RoomID, Fact: &core.BookingConfirmed{Booking: core.ID{8}}})[0]
+		v := fixture.VerdictOn(m.World, m.RoomID, ref)
 		expect.Equal(t, v.Outcome, core.Waiting)
 		expect.Equal(t, v.Why, "booking")
 	})
 	t.Run("a keeper takes nights for a request that has not arrived", func(t *testing.T) {
-		ref := m.Host.Write(core.Draft{Subject: m.RoomInner, Fact: &core.KeeperAccepted{
+		ref := m.Host.Write(core.Draft{Subject: m.RoomID, Fact: &core.KeeperAccepted{
 			Booking: core.ID{8}, By: m.Host.Person, Deadline: deadline, Dates: dates,
 		}})[0]
-		v := fixture.VerdictOn(m.World, m.RoomInner, ref)
+		v := fixture.VerdictOn(m.World, m.RoomID, ref)
 		expect.Equal(t, v.Outcome, core.Waiting)
 		expect.Equal(t, v.Why, "booking")
-		if m.Room(m.RoomInner).Free(dates) {
+		if m.Room(m.RoomID).Free(dates) {
 			t.Error("the nights are free")
 		}
 	})
 	t.Run("a keeper accepts twice", func(t *testing.T) {
 		m.Host.Do(bookings.AcceptBooking{Booking: id})
-		other := m.Founder.Request(m.RoomInner, m.Founder.Arrival(), m.Stay(300, 5))
+		other := m.Founder.Request(m.RoomID, m.Founder.Arrival(), m.Stay(300, 5))
 		for _, c := range []struct {
 			booking core.ID
 			dates   core.Range
 			want    string
 		}{{id, m.Dates, "answered"}, {other, m.Dates, "not_free"}} {
-			ref := m.Host.Write(core.Draft{Subject: m.RoomInner, Fact: &core.KeeperAccepted{
+			ref := m.Host.Write(core.Draft{Subject: m.RoomID, Fact: &core.KeeperAccepted{
 				Booking: c.booking, By: m.Host.Person, Deadline: deadline, Dates: c.dates,
 			}})[0]
-			v := fixture.VerdictOn(m.World, m.RoomInner, ref)
+			v := fixture.VerdictOn(m.World, m.RoomID, ref)
 			expect.Equal(t, v.Outcome, core.Void)
 			expect.Equal(t, v.Why, c.want)
 		}
@@ -337,7 +337,7 @@ func TestHostileEntriesOnABooking(t *testing.T) {
 // slept is the nights of the room that count, by booking.
 func slept(l *fixture.Lodging) map[core.ID]int {
 	nights := map[core.ID]int{}
-	for _, s := range markettest.StaysOf(l.System(), l.Room(l.RoomInner), l.Today()) {
+	for _, s := range markettest.StaysOf(l.System(), l.Room(l.RoomID), l.Today()) {
 		nights[s.Booking] += s.Paid.Nights()
 	}
 	return nights
@@ -345,7 +345,7 @@ func slept(l *fixture.Lodging) map[core.ID]int {
 
 func want(l *fixture.Lodging, nights int) {
 	l.T.Helper()
-	if got := slept(l)[l.BookingInner]; got != nights {
+	if got := slept(l)[l.BookingID]; got != nights {
 		l.T.Errorf("%d nights count, not %d", got, nights)
 	}
 	l.CheckRefold(1, 6)
@@ -359,69 +359,69 @@ func TestWhatReallyHappened(t *testing.T) {
 	}{
 		"as booked": {func(l *fixture.Lodging) {
 			l.AdvanceTo(l.From)
-			l.Host.Do(bookings.MarkArrived{Booking: l.BookingInner})
+			l.Host.Do(bookings.MarkArrived{Booking: l.BookingID})
 			l.AdvanceTo(l.From + 5)
-			l.Host.Do(bookings.MarkLeft{Booking: l.BookingInner})
+			l.Host.Do(bookings.MarkLeft{Booking: l.BookingID})
 		}, 5, core.StateCompleted},
 		"came after midnight": {func(l *fixture.Lodging) {
 			l.AdvanceTo(l.From)
 			l.Advance(16 * time.Hour) // one in the morning
-			l.Host.Do(bookings.MarkArrived{Booking: l.BookingInner})
+			l.Host.Do(bookings.MarkArrived{Booking: l.BookingID})
 			l.AdvanceTo(l.From + 6)
 		}, 5, core.StateArrived},
 		"came a day early, and left as booked": {func(l *fixture.Lodging) {
 			l.AdvanceTo(l.From - 1)
-			l.Host.Do(bookings.MarkArrived{Booking: l.BookingInner})
+			l.Host.Do(bookings.MarkArrived{Booking: l.BookingID})
 			l.AdvanceTo(l.From + 5)
-			l.Lead.Do(bookings.MarkLeft{Booking: l.BookingInner})
+			l.Lead.Do(bookings.MarkLeft{Booking: l.BookingID})
 		}, 6, core.StateCompleted},
 		"left two days late, noted on the third": {func(l *fixture.Lodging) {
 			l.AdvanceTo(l.From)
-			l.Host.Do(bookings.MarkArrived{Booking: l.BookingInner})
+			l.Host.Do(bookings.MarkArrived{Booking: l.BookingID})
 			l.AdvanceTo(l.From + 8)
-			l.Host.Do(bookings.MarkLeft{Booking: l.BookingInner, On: l.From + 7})
+			l.Host.Do(bookings.MarkLeft{Booking: l.BookingID, On: l.From + 7})
 		}, 7, core.StateCompleted},
 		"left late, put right to early": {func(l *fixture.Lodging) {
 			l.AdvanceTo(l.From)
-			l.Host.Do(bookings.MarkArrived{Booking: l.BookingInner})
+			l.Host.Do(bookings.MarkArrived{Booking: l.BookingID})
 			l.AdvanceTo(l.From + 8)
-			l.Host.Do(bookings.MarkLeft{Booking: l.BookingInner, On: l.From + 7})
-			l.Lead.Do(bookings.MarkLeft{Booking: l.BookingInner, On: l.From + 3})
+			l.Host.Do(bookings.MarkLeft{Booking: l.BookingID, On: l.From + 7})
+			l.Lead.Do(bookings.MarkLeft{Booking: l.BookingID, On: l.From + 3})
 		}, 3, core.StateEndedEarly},
 		"marked by mistake": {func(l *fixture.Lodging) {
 			l.AdvanceTo(l.From)
-			l.Host.Do(bookings.MarkArrived{Booking: l.BookingInner})
-			l.Host.Do(bookings.MarkLeft{Booking: l.BookingInner, On: l.From})
+			l.Host.Do(bookings.MarkArrived{Booking: l.BookingID})
+			l.Host.Do(bookings.MarkLeft{Booking: l.BookingID, On: l.From})
 		}, 0, core.StateEndedEarly},
 		"the day of arrival put right months later": {func(l *fixture.Lodging) {
 			l.AdvanceTo(l.From + 2)
-			l.Host.Do(bookings.MarkArrived{Booking: l.BookingInner, On: l.From + 2})
+			l.Host.Do(bookings.MarkArrived{Booking: l.BookingID, On: l.From + 2})
 			l.AdvanceTo(l.From + 5)
-			l.Host.Do(bookings.MarkLeft{Booking: l.BookingInner})
+			l.Host.Do(bookings.MarkLeft{Booking: l.BookingID})
 			l.AdvanceTo(l.From + 150)
-			l.Lead.Do(bookings.MarkArrived{Booking: l.BookingInner, On: l.From})
+			l.Lead.Do(bookings.MarkArrived{Booking: l.BookingID, On: l.From})
 		}, 5, core.StateCompleted},
 		"said not to have come, and had": {func(l *fixture.Lodging) {
 			l.AdvanceTo(l.From + 1)
-			l.Lead.Do(bookings.MarkNoShow{Booking: l.BookingInner})
+			l.Lead.Do(bookings.MarkNoShow{Booking: l.BookingID})
 			l.AdvanceTo(l.From + 9)
-			l.Host.Do(bookings.MarkArrived{Booking: l.BookingInner, On: l.From})
-			l.Host.Do(bookings.MarkLeft{Booking: l.BookingInner, On: l.From + 4})
+			l.Host.Do(bookings.MarkArrived{Booking: l.BookingID, On: l.From})
+			l.Host.Do(bookings.MarkLeft{Booking: l.BookingID, On: l.From + 4})
 		}, 4, core.StateNoShow},
 		"nothing was said at all until it was over": {func(l *fixture.Lodging) {
 			l.AdvanceTo(l.From + 30)
-			l.Host.Do(bookings.MarkArrived{Booking: l.BookingInner, On: l.From})
-			l.Host.Do(bookings.MarkLeft{Booking: l.BookingInner, On: l.From + 5})
+			l.Host.Do(bookings.MarkArrived{Booking: l.BookingID, On: l.From})
+			l.Host.Do(bookings.MarkLeft{Booking: l.BookingID, On: l.From + 5})
 		}, 5, core.StateCompleted},
 	} {
 		t.Run(name, func(t *testing.T) {
 			l := fixture.NewLodging(t)
 			c.do(l)
 			want(l, c.nights)
-			if b := l.Booking(l.BookingInner); b.StateAt(l.Instant()) != c.state {
+			if b := l.Booking(l.BookingID); b.StateAt(l.Instant()) != c.state {
 				t.Errorf("it stands at %v", b.StateAt(l.Instant()))
 			}
-			expect.Len(t, l.Verdicts(l.RoomInner), 0)
+			expect.Len(t, l.Verdicts(l.RoomID), 0)
 		})
 	}
 }
@@ -432,14 +432,14 @@ func TestNotedInARequest(t *testing.T) {
 	arrival := l.Lead.Arrival()
 	l.AdvanceTo(l.From + 20)
 	today := l.Today()
-	r := l.Lead.Do(bookings.RequestBooking{Room: l.RoomInner, Arrivals: []core.ID{arrival}, Dates: core.Range{From: today - 1, To: today + 3}})
+	r := l.Lead.Do(bookings.RequestBooking{Room: l.RoomID, Arrivals: []core.ID{arrival}, Dates: core.Range{From: today - 1, To: today + 3}})
 	expect.Len(t, r.Began, 2)
 	expect.Equal(t, l.Booking(r.Began[0]).State, core.StateRequested)
 	expect.Equal(t, l.Booking(r.Began[0]).Dates, l.Stay(0, 3))
 	expect.Equal(t, slept(l)[r.Began[0]], 1)
 	l.Host.Do(bookings.MarkLeft{Booking: r.Began[0], On: today - 1}) // it was the wrong room
 	expect.Equal(t, slept(l)[r.Began[0]], 0)
-	l.Refused(l.Lead, bookings.RequestBooking{Room: l.RoomInner, Arrivals: []core.ID{arrival}, Dates: core.Range{From: today - 800, To: today - 790}}, core.Invalid)
+	l.Refused(l.Lead, bookings.RequestBooking{Room: l.RoomID, Arrivals: []core.ID{arrival}, Dates: core.Range{From: today - 800, To: today - 790}}, core.Invalid)
 	l.CheckRefold(2, 6)
 }
 
@@ -450,9 +450,9 @@ func TestEachNightOnce(t *testing.T) {
 	l.AdvanceTo(l.From + 30)
 	night := l.Stay(-3, 1)
 	l.Lead.Offline()
-	first := l.Lead.Do(bookings.RequestBooking{Room: l.RoomInner, Arrivals: []core.ID{ada}, Dates: night}).Began[0]
+	first := l.Lead.Do(bookings.RequestBooking{Room: l.RoomID, Arrivals: []core.ID{ada}, Dates: night}).Began[0]
 	l.Later()
-	second := l.Founder.Do(bookings.RequestBooking{Room: l.RoomInner, Arrivals: []core.ID{ben}, Dates: core.Range{From: night.From - 1, To: night.To + 1}}).Began[0]
+	second := l.Founder.Do(bookings.RequestBooking{Room: l.RoomID, Arrivals: []core.ID{ben}, Dates: core.Range{From: night.From - 1, To: night.To + 1}}).Began[0]
 	l.Lead.Online()
 	if got := slept(l); got[first] != 1 || got[second] != 2 {
 		t.Errorf("the nights are %v", got)
@@ -460,30 +460,30 @@ func TestEachNightOnce(t *testing.T) {
 	if taken := l.Booking(second).Noted.Taken; len(taken) != 1 || taken[0] != night {
 		t.Errorf("somebody else's are %v", taken)
 	}
-	l.Refused(l.Lead, bookings.RequestBooking{Room: l.RoomInner, Arrivals: []core.ID{ada}, Dates: night}, core.NotFree)
+	l.Refused(l.Lead, bookings.RequestBooking{Room: l.RoomID, Arrivals: []core.ID{ada}, Dates: night}, core.NotFree)
 	l.CheckRefold(3, 10)
 }
 
 func TestAnArrivalOutlastsAChangeOfPlanMadeApart(t *testing.T) {
 	for name, change := range map[string]func(*fixture.Planned){
-		"cancelled": func(p *fixture.Planned) { p.Host.Do(bookings.CancelBooking{Booking: p.BookingInner}) },
-		"moved":     func(p *fixture.Planned) { p.Host.Do(bookings.AnswerChange{Booking: p.BookingInner, Agree: true}) },
+		"cancelled": func(p *fixture.Planned) { p.Host.Do(bookings.CancelBooking{Booking: p.BookingID}) },
+		"moved":     func(p *fixture.Planned) { p.Host.Do(bookings.AnswerChange{Booking: p.BookingID, Agree: true}) },
 	} {
 		for _, first := range []bool{true, false} {
 			p := fixture.NewPlanned(t)
 			p.AdvanceTo(p.Dates.From)
-			p.Lead.Do(bookings.ProposeChange{Booking: p.BookingInner, Dates: core.Range{From: p.Dates.From + 1, To: p.Dates.To}})
+			p.Lead.Do(bookings.ProposeChange{Booking: p.BookingID, Dates: core.Range{From: p.Dates.From + 1, To: p.Dates.To}})
 			p.Lead.Offline()
 			if p.Later(); first {
 				change(p)
 			}
 			p.Later()
-			p.Lead.Do(bookings.MarkArrived{Booking: p.BookingInner})
+			p.Lead.Do(bookings.MarkArrived{Booking: p.BookingID})
 			if p.Later(); !first {
 				change(p)
 			}
 			p.AdvanceTo(p.Dates.From + 3)
-			p.Lead.Do(bookings.MarkLeft{Booking: p.BookingInner})
+			p.Lead.Do(bookings.MarkLeft{Booking: p.BookingID})
 			p.Lead.Online()
 			nights := 0
 			for _, s := range markettest.StaysOf(p.System(), p.Room(p.RoomIDs()[0]), p.Today()+9) {
@@ -510,14 +510,14 @@ func TestALeavingDateIsCorrectedApartFromACancellation(t *testing.T) {
 			l := fixture.NewLodging(t)
 			l.AdvanceTo(l.From)
 			l.Lead.Offline()
-			l.Host.Do(bookings.CancelBooking{Booking: l.BookingInner})
+			l.Host.Do(bookings.CancelBooking{Booking: l.BookingID})
 			l.AdvanceTo(l.From + 3)
-			l.Lead.Do(bookings.MarkArrived{Booking: l.BookingInner, On: l.From})
+			l.Lead.Do(bookings.MarkArrived{Booking: l.BookingID, On: l.From})
 			for _, day := range []core.Date{l.From + c.mistyped, l.From + 3} {
 				if !c.atOnce {
 					l.Later()
 				}
-				l.Lead.Do(bookings.MarkLeft{Booking: l.BookingInner, On: day})
+				l.Lead.Do(bookings.MarkLeft{Booking: l.BookingID, On: day})
 			}
 			l.Lead.Online()
 			l.AdvanceTo(l.From + 9)

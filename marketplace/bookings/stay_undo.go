@@ -62,14 +62,14 @@ func refuseReopening(v command.View, b *core.Booking) error {
 			Do: RestoreGuest{Booking: b.ID, Arrival: left.Arrival},
 		})
 	}
-	return command.Instead(v, core.Errorf(core.Refused, "There is nothing to undo because this booking has no departure or no-show."), ways...)
+	return command.SuggestInstead(v, core.Errorf(core.Refused, "There is nothing to undo because this booking has no departure or no-show."), ways...)
 }
 
 // checkGuestsReturn checks that the guests can have the nights again.
 func checkGuestsReturn(v command.View, r *core.Room, b *core.Booking, nights core.Range) error {
 	ahead := core.Range{max(nights.From, core.DateOf(v.Now())), nights.To}
 	for _, id := range b.Guests() {
-		other, _, err := bedElsewhere(v, id, core.Some(nights), b.ID)
+		other, _, err := bedElsewhere(v, id, core.RangeOrZero(nights), b.ID)
 		if err != nil {
 			return err
 		}
@@ -86,7 +86,7 @@ func checkGuestsReturn(v command.View, r *core.Room, b *core.Booking, nights cor
 	if ahead.Nights() <= 0 {
 		return nil
 	}
-	return Placing(r, b, ahead).refuse(v, rooms.Resuming)
+	return Placing(r, b, ahead).refuse(v, rooms.WhenResuming)
 }
 
 // UndoArrival makes a booking confirmed again, after an arrival was recorded by mistake. Its nights stay held.
@@ -103,7 +103,7 @@ func (c UndoArrival) Decide(v command.View) ([]core.Draft, error) {
 	case b.ArrivedOn.IsZero():
 		return nil, core.Errorf(core.Refused, "There is nothing to undo because the guest’s arrival has not been recorded.")
 	case b.State != core.StateArrived:
-		return nil, command.Instead(v, core.Errorf(core.Refused, "You cannot undo the arrival because this booking has ended."),
+		return nil, command.SuggestInstead(v, core.Errorf(core.Refused, "You cannot undo the arrival because this booking has ended."),
 			command.Way{Label: "Undo departure", Say: "Undo the departure first.", Do: UndoDeparture(c)},
 			command.Way{
 				Label: "Count no nights", Say: "If the guest never stayed, record that they left on the day they arrived.",

@@ -35,27 +35,27 @@ func TestUndoingAnEndHoldsTheNightsOnEveryVersion(t *testing.T) {
 		want core.BookingState
 	}{
 		"an early departure": {func(p *fixture.Planned) {
-			p.StayFor(10).Then(p.Lead, bookings.MarkLeft{Booking: p.BookingInner, Reason: core.ReasonFoundOwnHome})
+			p.StayFor(10).Then(p.Lead, bookings.MarkLeft{Booking: p.BookingID, Reason: core.ReasonFoundOwnHome})
 		}, core.StateArrived},
-		"on the first day": {func(p *fixture.Planned) { p.StayFor(0).Then(p.Lead, bookings.MarkLeft{Booking: p.BookingInner}) }, core.StateArrived},
-		"on the last day":  {func(p *fixture.Planned) { p.StayFor(28).Then(p.Host, bookings.MarkLeft{Booking: p.BookingInner}) }, core.StateArrived},
+		"on the first day": {func(p *fixture.Planned) { p.StayFor(0).Then(p.Lead, bookings.MarkLeft{Booking: p.BookingID}) }, core.StateArrived},
+		"on the last day":  {func(p *fixture.Planned) { p.StayFor(28).Then(p.Host, bookings.MarkLeft{Booking: p.BookingID}) }, core.StateArrived},
 		"a corrected date": {func(p *fixture.Planned) {
-			p.StayFor(10).Then(p.Lead, bookings.MarkLeft{Booking: p.BookingInner, On: p.Today() - 3}).Then(p.Lead, bookings.MarkLeft{Booking: p.BookingInner})
+			p.StayFor(10).Then(p.Lead, bookings.MarkLeft{Booking: p.BookingID, On: p.Today() - 3}).Then(p.Lead, bookings.MarkLeft{Booking: p.BookingID})
 		}, core.StateArrived},
 		"twice": {func(p *fixture.Planned) {
-			p.StayFor(10).Then(p.Lead, bookings.MarkLeft{Booking: p.BookingInner}).Then(p.Lead, bookings.UndoDeparture{Booking: p.BookingInner})
-			p.Then(p.Lead, bookings.MarkLeft{Booking: p.BookingInner})
+			p.StayFor(10).Then(p.Lead, bookings.MarkLeft{Booking: p.BookingID}).Then(p.Lead, bookings.UndoDeparture{Booking: p.BookingID})
+			p.Then(p.Lead, bookings.MarkLeft{Booking: p.BookingID})
 		}, core.StateArrived},
 		"a no-show": {func(p *fixture.Planned) {
 			p.AdvanceTo(p.Dates.From)
-			p.Then(p.Host, bookings.MarkNoShow{Booking: p.BookingInner})
+			p.Then(p.Host, bookings.MarkNoShow{Booking: p.BookingID})
 		}, core.StateConfirmed},
 	} {
 		t.Run(name, func(t *testing.T) {
 			p := fixture.NewPlanned(t)
 			c.end(p)
-			p.Then(p.Lead, bookings.UndoDeparture{Booking: p.BookingInner})
-			b := p.Booking(p.BookingInner)
+			p.Then(p.Lead, bookings.UndoDeparture{Booking: p.BookingID})
+			b := p.Booking(p.BookingID)
 			expect.Equal(t, []any{b.State, b.LeftOn, b.Reason, b.Held}, []any{c.want, core.Date(0), core.ReasonOther, p.Dates})
 			expect.Equal(t, olderRoom(p).Bookings[0].Held, p.Dates)
 			news, _ := b.News()
@@ -63,8 +63,8 @@ func TestUndoingAnEndHoldsTheNightsOnEveryVersion(t *testing.T) {
 			expect.Len(t, p.Verdicts(p.RoomIDs()[0]), 0)
 
 			p.AdvanceTo(p.Dates.To)
-			p.Then(p.Host, bookings.MarkArrived{Booking: p.BookingInner, On: p.Dates.From}).Then(p.Host, bookings.MarkLeft{Booking: p.BookingInner})
-			for _, b := range []*core.Booking{p.Booking(p.BookingInner), olderRoom(p).Bookings[0]} {
+			p.Then(p.Host, bookings.MarkArrived{Booking: p.BookingID, On: p.Dates.From}).Then(p.Host, bookings.MarkLeft{Booking: p.BookingID})
+			for _, b := range []*core.Booking{p.Booking(p.BookingID), olderRoom(p).Bookings[0]} {
 				nights, _ := nights.SleptBy(b, p.Today())
 				expect.Equal(t, nights, 28)
 			}
@@ -76,11 +76,11 @@ func TestUndoingAnEndHoldsTheNightsOnEveryVersion(t *testing.T) {
 func TestUndoingWaitsForTheKeeper(t *testing.T) {
 	waiting := func(t *testing.T) *fixture.Planned {
 		p := fixture.NewPlanned(t).StayFor(10)
-		p.Then(p.Lead, bookings.MarkLeft{Booking: p.BookingInner})
+		p.Then(p.Lead, bookings.MarkLeft{Booking: p.BookingID})
 		p.Host.Offline()
-		p.Then(p.Lead, bookings.UndoDeparture{Booking: p.BookingInner})
-		expect.Equal(t, p.Booking(p.BookingInner).State, core.StateEndedEarly)
-		expect.Contains(t, p.Booking(p.BookingInner).NotReopened(p.Instant()), "will reopen when")
+		p.Then(p.Lead, bookings.UndoDeparture{Booking: p.BookingID})
+		expect.Equal(t, p.Booking(p.BookingID).State, core.StateEndedEarly)
+		expect.Contains(t, p.Booking(p.BookingID).NotReopened(p.Instant()), "will reopen when")
 		return p
 	}
 	for name, c := range map[string]struct {
@@ -93,13 +93,13 @@ func TestUndoingWaitsForTheKeeper(t *testing.T) {
 			p.Then(p.Host, rooms.BlockDates{Room: p.RoomIDs()[0], Ranges: []core.Range{p.Stay(3, 1)}})
 		}, core.StateEndedEarly, "could not be reopened"},
 		"who is away too long": {func(p *fixture.Planned) { p.AdvanceTo(p.Today() + 15) }, core.StateEndedEarly, "did not answer"},
-		"unless she did leave": {func(p *fixture.Planned) { p.Then(p.Lead, bookings.MarkLeft{Booking: p.BookingInner}) }, core.StateEndedEarly, ""},
+		"unless she did leave": {func(p *fixture.Planned) { p.Then(p.Lead, bookings.MarkLeft{Booking: p.BookingID}) }, core.StateEndedEarly, ""},
 	} {
 		t.Run(name, func(t *testing.T) {
 			p := waiting(t)
 			c.meanwhile(p)
 			p.Host.Online()
-			b := p.Booking(p.BookingInner)
+			b := p.Booking(p.BookingID)
 			expect.Equal(t, b.State, c.want)
 			expect.Equal(t, olderRoom(p).Bookings[0].Held, b.Held)
 			expect.Equal(t, b.NotReopened(p.Instant()) == "", c.says == "")
@@ -111,47 +111,47 @@ func TestUndoingWaitsForTheKeeper(t *testing.T) {
 func TestAKeeperWhoHasNotHeardOfTheUndoingReleasesTheNightsOnlyForAWhile(t *testing.T) {
 	p := fixture.NewPlanned(t).StayFor(10)
 	p.Host.Offline()
-	p.Then(p.Lead, bookings.MarkLeft{Booking: p.BookingInner}).Then(p.Lead, bookings.UndoDeparture{Booking: p.BookingInner})
-	expect.Equal(t, p.Booking(p.BookingInner).State, core.StateArrived)
+	p.Then(p.Lead, bookings.MarkLeft{Booking: p.BookingID}).Then(p.Lead, bookings.UndoDeparture{Booking: p.BookingID})
+	expect.Equal(t, p.Booking(p.BookingID).State, core.StateArrived)
 	p.Later()
-	p.Host.Write(core.Draft{Subject: p.RoomIDs()[0], Fact: &core.KeeperReleased{Booking: p.BookingInner, From: p.Today()}})
+	p.Host.Write(core.Draft{Subject: p.RoomIDs()[0], Fact: &core.KeeperReleased{Booking: p.BookingID, From: p.Today()}})
 	p.Host.Online()
-	expect.Equal(t, []any{p.Booking(p.BookingInner).State, p.Booking(p.BookingInner).Held}, []any{core.StateArrived, p.Dates})
+	expect.Equal(t, []any{p.Booking(p.BookingID).State, p.Booking(p.BookingID).Held}, []any{core.StateArrived, p.Dates})
 }
 
 func TestARefusalOffersToUndoAnEndThatIsInTheWay(t *testing.T) {
 	p := fixture.NewPlanned(t).StayFor(28)
-	p.Then(p.Lead, bookings.MarkLeft{Booking: p.BookingInner})
-	_, err := p.Lead.Try(bookings.ProposeChange{Booking: p.BookingInner, Side: core.SideGuest, Dates: core.Range{From: p.Dates.From, To: p.Dates.To + 7}})
+	p.Then(p.Lead, bookings.MarkLeft{Booking: p.BookingID})
+	_, err := p.Lead.Try(bookings.ProposeChange{Booking: p.BookingID, Side: core.SideGuest, Dates: core.Range{From: p.Dates.From, To: p.Dates.To + 7}})
 	expect.Contains(t, core.Sentence(err), "undo their departure first")
 
 	p = fixture.NewPlanned(t)
 	p.AdvanceTo(p.Dates.From + 1)
-	p.Then(p.Lead, bookings.MarkNoShow{Booking: p.BookingInner})
-	_, err = p.Lead.Try(bookings.MarkArrived{Booking: p.BookingInner, On: p.Today()})
+	p.Then(p.Lead, bookings.MarkNoShow{Booking: p.BookingID})
+	_, err = p.Lead.Try(bookings.MarkArrived{Booking: p.BookingID, On: p.Today()})
 	expect.Contains(t, core.Sentence(err), "undo the no-show first")
 }
 
 func TestAHostCannotUndoWhatALeadRecorded(t *testing.T) {
 	p := fixture.NewPlanned(t).StayFor(10)
-	p.Then(p.Lead, bookings.MarkLeft{Booking: p.BookingInner}).Then(p.Host, bookings.MarkLeft{Booking: p.BookingInner, On: p.Today() - 1})
-	expect.Equal(t, slices.Contains(p.Booking(p.BookingInner).Actions(p.Instant(), core.SideHost), core.ActUndoLeft), false)
-	p.Host.Write(core.Draft{Fact: &core.StayUndone{Room: p.RoomIDs()[0], Booking: p.BookingInner}})
-	expect.Equal(t, p.Booking(p.BookingInner).State, core.StateEndedEarly)
+	p.Then(p.Lead, bookings.MarkLeft{Booking: p.BookingID}).Then(p.Host, bookings.MarkLeft{Booking: p.BookingID, On: p.Today() - 1})
+	expect.Equal(t, slices.Contains(p.Booking(p.BookingID).Actions(p.Instant(), core.SideHost), core.ActUndoLeft), false)
+	p.Host.Write(core.Draft{Fact: &core.StayUndone{Room: p.RoomIDs()[0], Booking: p.BookingID}})
+	expect.Equal(t, p.Booking(p.BookingID).State, core.StateEndedEarly)
 
-	p.Then(p.Lead, bookings.UndoDeparture{Booking: p.BookingInner}).Then(p.Host, bookings.MarkLeft{Booking: p.BookingInner})
-	p.Then(p.Host, bookings.UndoDeparture{Booking: p.BookingInner})
-	expect.Equal(t, p.Booking(p.BookingInner).State, core.StateArrived)
+	p.Then(p.Lead, bookings.UndoDeparture{Booking: p.BookingID}).Then(p.Host, bookings.MarkLeft{Booking: p.BookingID})
+	p.Then(p.Host, bookings.UndoDeparture{Booking: p.BookingID})
+	expect.Equal(t, p.Booking(p.BookingID).State, core.StateArrived)
 }
 
 func TestAnUndoneArrivalCountsNoNightsAndCanBeCancelled(t *testing.T) {
 	p := fixture.NewPlanned(t).StayFor(2)
-	p.Then(p.Host, bookings.UndoArrival{Booking: p.BookingInner})
-	b := p.Booking(p.BookingInner)
+	p.Then(p.Host, bookings.UndoArrival{Booking: p.BookingID})
+	b := p.Booking(p.BookingID)
 	nights, _ := nights.SleptBy(b, p.Today())
 	expect.Equal(t, []any{b.State, nights, b.Held}, []any{core.StateConfirmed, 0, p.Dates})
-	p.Then(p.Lead, bookings.CancelBooking{Booking: p.BookingInner})
-	expect.Equal(t, []any{p.Booking(p.BookingInner).State, p.Booking(p.BookingInner).LeftOn}, []any{core.StateCancelled, core.Date(0)})
+	p.Then(p.Lead, bookings.CancelBooking{Booking: p.BookingID})
+	expect.Equal(t, []any{p.Booking(p.BookingID).State, p.Booking(p.BookingID).LeftOn}, []any{core.StateCancelled, core.Date(0)})
 	expect.Equal(t, p.Room(p.RoomIDs()[0]).Free(p.Dates), true)
 	expect.Len(t, p.Verdicts(p.RoomIDs()[0]), 0)
 }
@@ -159,7 +159,7 @@ func TestAnUndoneArrivalCountsNoNightsAndCanBeCancelled(t *testing.T) {
 func TestCorrectingADepartureKeepsTheRest(t *testing.T) {
 	p := fixture.NewPlanned(t).StayFor(10)
 	day := p.Today() - 4
-	p.Then(p.Lead, bookings.MarkLeft{Booking: p.BookingInner, On: day, Reason: core.ReasonFoundOwnHome})
+	p.Then(p.Lead, bookings.MarkLeft{Booking: p.BookingID, On: day, Reason: core.ReasonFoundOwnHome})
 	for _, c := range []struct {
 		bookings.MarkLeft
 		on  core.Date
@@ -171,8 +171,8 @@ func TestCorrectingADepartureKeepsTheRest(t *testing.T) {
 		{bookings.MarkLeft{On: day + 3, Reason: core.ReasonFoundOwnHome}, day + 3, core.ReasonFoundOwnHome},
 		{bookings.MarkLeft{DropReason: true}, day + 3, core.ReasonOther},
 	} {
-		c.Booking = p.BookingInner
-		b := p.Then(p.Lead, c.MarkLeft).Booking(p.BookingInner)
+		c.Booking = p.BookingID
+		b := p.Then(p.Lead, c.MarkLeft).Booking(p.BookingID)
 		expect.Equal(t, []any{b.LeftOn, b.Reason}, []any{c.on, c.why}, c.MarkLeft)
 	}
 }

@@ -14,15 +14,15 @@ import (
 func TestUndo(t *testing.T) {
 	m := fixture.NewMarket(t)
 	id := m.Booked()
-	photo := rooms.AddPhoto{Room: m.RoomInner, Photo: core.BlobID{1}, Width: 10, Height: 10, Size: 10}
+	photo := rooms.AddPhoto{Room: m.RoomID, Photo: core.BlobID{1}, Width: 10, Height: 10, Size: 10}
 	for _, c := range []struct {
 		name   string
 		do     command.Command
 		undone func() bool
 	}{
-		{"a pause", bookings.MoveRoom{Room: m.RoomInner, To: core.RoomPaused}, func() bool { return m.Room(m.RoomInner).State == core.RoomLive }},
-		{"a photo", photo, func() bool { return len(m.Room(m.RoomInner).Photos) == 0 }},
-		{"a block", rooms.BlockDates{Room: m.RoomInner, Ranges: []core.Range{m.Stay(3, 4)}}, func() bool { return len(m.Room(m.RoomInner).Blocks) == 0 }},
+		{"a pause", bookings.MoveRoom{Room: m.RoomID, To: core.RoomPaused}, func() bool { return m.Room(m.RoomID).State == core.RoomLive }},
+		{"a photo", photo, func() bool { return len(m.Room(m.RoomID).Photos) == 0 }},
+		{"a block", rooms.BlockDates{Room: m.RoomID, Ranges: []core.Range{m.Stay(3, 4)}}, func() bool { return len(m.Room(m.RoomID).Blocks) == 0 }},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			undo, ok := command.Undo(c.do, m.Host.Do(c.do))
@@ -38,7 +38,7 @@ func TestUndo(t *testing.T) {
 			}
 		})
 	}
-	ask := bookings.RequestBooking{Room: m.RoomInner, Arrivals: []core.ID{m.Lead.Arrival()}, Dates: m.Stay(100, 10)}
+	ask := bookings.RequestBooking{Room: m.RoomID, Arrivals: []core.ID{m.Lead.Arrival()}, Dates: m.Stay(100, 10)}
 	receipt := m.Lead.Do(ask)
 	undo, ok := command.Undo(ask, receipt)
 	if !ok {

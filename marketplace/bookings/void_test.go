@@ -13,9 +13,9 @@ import (
 func TestVoidForAParty(t *testing.T) {
 	at := map[string]func(*fixture.Market) core.ID{
 		"draft": func(m *fixture.Market) core.ID {
-			return m.Lead.Do(bookings.DraftBooking{Room: m.RoomInner, Arrivals: []core.ID{m.ArrivalInner}, Dates: m.Dates}).Began[0]
+			return m.Lead.Do(bookings.DraftBooking{Room: m.RoomID, Arrivals: []core.ID{m.ArrivalID}, Dates: m.Dates}).Began[0]
 		},
-		"requested": func(m *fixture.Market) core.ID { return m.Lead.Request(m.RoomInner, m.ArrivalInner, m.Dates) },
+		"requested": func(m *fixture.Market) core.ID { return m.Lead.Request(m.RoomID, m.ArrivalID, m.Dates) },
 		"confirmed": func(m *fixture.Market) core.ID { return m.Booked() },
 		"first night": func(m *fixture.Market) core.ID {
 			id := m.Booked()
@@ -127,8 +127,8 @@ func TestVoidForAParty(t *testing.T) {
 			m := fixture.NewMarket(t)
 			b := at[c.where](m)
 			before := *m.Booking(b)
-			ref := m.Lead.Write(core.Draft{Subject: m.RoomInner, Fact: c.fact(m, b)})[0]
-			v := fixture.VerdictOn(m.World, m.RoomInner, ref)
+			ref := m.Lead.Write(core.Draft{Subject: m.RoomID, Fact: c.fact(m, b)})[0]
+			v := fixture.VerdictOn(m.World, m.RoomID, ref)
 			expect.Equal(t, v.Outcome, core.Void)
 			expect.Equal(t, v.Why, c.why)
 			after := m.Booking(b)
@@ -144,7 +144,7 @@ func TestVoidForAParty(t *testing.T) {
 // TestVoidBirths writes invalid birth entries. The other entries of their aggregates are void too.
 func TestVoidBirths(t *testing.T) {
 	m := fixture.NewMarket(t)
-	good := *m.Room(m.RoomInner)
+	good := *m.Room(m.RoomID)
 	for _, c := range []struct {
 		name string
 		by   string

@@ -35,24 +35,24 @@ func TestWhoseWordAccepts(t *testing.T) {
 		{"a colleague records a call", "RXX", colleague, host, core.ViaPhone, nil, false},
 		{"the guest's lead records a call", "RTP", lead, host, core.ViaPhone, nil, false},
 		{"a colleague's own consent", "RXX", colleague, host, core.ViaApp, func(m *fixture.Market, d *markettest.Device, id core.ID) core.Ref {
-			return d.Write(core.Draft{Subject: m.RoomInner, Fact: &core.BookingConsented{Booking: id}})[0]
+			return d.Write(core.Draft{Subject: m.RoomID, Fact: &core.BookingConsented{Booking: id}})[0]
 		}, false},
 		{"a colleague's own rules", "RXX", colleague, host, core.ViaRules, func(m *fixture.Market, d *markettest.Device, _ core.ID) core.Ref {
-			return d.Write(core.Draft{Subject: m.RoomInner, Fact: &core.RoomRules{On: true, For: core.InstantAny}})[0]
+			return d.Write(core.Draft{Subject: m.RoomID, Fact: &core.RoomRules{On: true, For: core.InstantAny}})[0]
 		}, false},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			m := fixture.NewMarket(t)
 			d := m.Join("Keeper Moss", c.org, c.roles)
-			m.Founder.Do(rooms.TakeKeeper{Room: m.RoomInner, To: d.ID})
-			id := m.Lead.Request(m.RoomInner, m.ArrivalInner, m.Dates)
+			m.Founder.Do(rooms.TakeKeeper{Room: m.RoomID, To: d.ID})
+			id := m.Lead.Request(m.RoomID, m.ArrivalID, m.Dates)
 			m.Later()
 			fact := &core.KeeperAccepted{Booking: id, By: c.by(m, d), Via: c.via, Deadline: m.Instant() + 3600, Dates: m.Dates}
 			if c.consent != nil {
 				fact.Consent = c.consent(m, d, id)
 				m.Later()
 			}
-			ref := d.Write(core.Draft{Subject: m.RoomInner, Fact: fact})[0]
+			ref := d.Write(core.Draft{Subject: m.RoomID, Fact: fact})[0]
 			b := m.Booking(id)
 			if stands := b.State == core.StateAccepted && b.Held == m.Dates; stands != c.stands {
 				t.Fatalf("the booking is %v and holds %v (%s)", b.State, b.Held, fixture.Trail(b))
@@ -60,10 +60,10 @@ func TestWhoseWordAccepts(t *testing.T) {
 			if c.stands {
 				return
 			}
-			v := fixture.VerdictOn(m.World, m.RoomInner, ref)
+			v := fixture.VerdictOn(m.World, m.RoomID, ref)
 			expect.Equal(t, v.Outcome, core.Void)
 			expect.Equal(t, v.Why, "consent")
-			if r := m.Room(m.RoomInner); b.State != core.StateRequested || !r.Free(m.Dates) {
+			if r := m.Room(m.RoomID); b.State != core.StateRequested || !r.Free(m.Dates) {
 				t.Errorf("the booking is %v, the nights free: %v", b.State, r.Free(m.Dates))
 			}
 			m.Later()
@@ -81,12 +81,12 @@ func TestWhoseWordAccepts(t *testing.T) {
 func TestLostCalendarAcceptsNothing(t *testing.T) {
 	m := fixture.NewMarket(t)
 	once := m.Join("Once Kept", "RXX", core.RoleHost)
-	m.Founder.Do(rooms.TakeKeeper{Room: m.RoomInner, To: once.ID})
+	m.Founder.Do(rooms.TakeKeeper{Room: m.RoomID, To: once.ID})
 	m.Later()
-	m.Founder.Do(rooms.TakeKeeper{Room: m.RoomInner})
-	id := m.Lead.Request(m.RoomInner, m.ArrivalInner, m.Dates)
+	m.Founder.Do(rooms.TakeKeeper{Room: m.RoomID})
+	id := m.Lead.Request(m.RoomID, m.ArrivalID, m.Dates)
 	m.Later()
-	claim := once.Write(core.Draft{Subject: m.RoomInner, Fact: &core.KeeperAccepted{
+	claim := once.Write(core.Draft{Subject: m.RoomID, Fact: &core.KeeperAccepted{
 		Booking: id, By: m.Host.Person, Deadline: m.Instant() + 3600, Dates: m.Dates,
 	}})[0]
 	check := func() {
@@ -96,7 +96,7 @@ func TestLostCalendarAcceptsNothing(t *testing.T) {
 		}
 	}
 	check()
-	m.Founder.Write(core.Draft{Subject: m.RoomInner, Fact: &core.KeeperAdopted{Booking: id, Accepted: claim, Dates: m.Dates}})
+	m.Founder.Write(core.Draft{Subject: m.RoomID, Fact: &core.KeeperAdopted{Booking: id, Accepted: claim, Dates: m.Dates}})
 	check()
 	m.CheckRefold(1, 10)
 }
@@ -116,7 +116,7 @@ func TestRevocationTakesNoWordBack(t *testing.T) {
 		t.Run(c.name, func(t *testing.T) {
 			m := fixture.NewMarket(t)
 			if c.hand {
-				m.Host.Do(rooms.HandKeeper{Room: m.RoomInner, To: m.Host.Second().ID})
+				m.Host.Do(rooms.HandKeeper{Room: m.RoomID, To: m.Host.Second().ID})
 			}
 			id := m.Booked()
 			m.Founder.Write(core.Draft{Subject: m.System().ID, Fact: &core.MemberRevoked{Device: m.Host.ID, LastGood: c.after}})
@@ -186,9 +186,9 @@ func TestMembersChangeAndWordsStand(t *testing.T) {
 			}
 			d := c.before(m)
 			if c.keeps {
-				m.Founder.Do(rooms.TakeKeeper{Room: m.RoomInner, To: d.ID})
+				m.Founder.Do(rooms.TakeKeeper{Room: m.RoomID, To: d.ID})
 			}
-			id := m.Lead.Booked(d, m.RoomInner, m.ArrivalInner, m.Dates)
+			id := m.Lead.Booked(d, m.RoomID, m.ArrivalID, m.Dates)
 			word := m.Booking(id).Accepted
 			if !c.keeps {
 				word = m.Booking(id).Consent
@@ -206,10 +206,10 @@ func TestMembersChangeAndWordsStand(t *testing.T) {
 func TestAdoptedWordStands(t *testing.T) {
 	m := fixture.NewMarket(t)
 	node := m.Join("RXX's node", "RXX", core.RoleLead)
-	id := m.Lead.Request(m.RoomInner, m.ArrivalInner, m.Dates)
+	id := m.Lead.Request(m.RoomID, m.ArrivalID, m.Dates)
 	m.Later()
 	m.Host.Offline()
-	m.Founder.Do(rooms.TakeKeeper{Room: m.RoomInner, To: node.ID})
+	m.Founder.Do(rooms.TakeKeeper{Room: m.RoomID, To: node.ID})
 	m.Later()
 	m.Host.Do(bookings.AcceptBooking{Booking: id})
 	m.Later()
@@ -245,14 +245,14 @@ func TestStrangersWord(t *testing.T) {
 		t.Run(c.name, func(t *testing.T) {
 			m := fixture.NewMarket(t)
 			keeper, stranger := m.Join("Keeper Moss", "RXX", core.RoleHost), c.join(m)
-			m.Founder.Do(rooms.TakeKeeper{Room: m.RoomInner, To: keeper.ID})
-			id := m.Lead.Request(m.RoomInner, m.ArrivalInner, m.Dates)
+			m.Founder.Do(rooms.TakeKeeper{Room: m.RoomID, To: keeper.ID})
+			id := m.Lead.Request(m.RoomID, m.ArrivalID, m.Dates)
 			m.Later()
-			said := stranger.Write(core.Draft{Subject: m.RoomInner, Fact: &core.BookingConsented{Booking: id}})[0]
+			said := stranger.Write(core.Draft{Subject: m.RoomID, Fact: &core.BookingConsented{Booking: id}})[0]
 			m.Later()
 			accept := &core.KeeperAccepted{Booking: id, By: m.Host.Person, Consent: said, Deadline: m.Instant() + 3600, Dates: m.Dates}
-			ref := keeper.Write(core.Draft{Subject: m.RoomInner, Fact: accept})[0]
-			v := fixture.VerdictOn(m.World, m.RoomInner, ref)
+			ref := keeper.Write(core.Draft{Subject: m.RoomID, Fact: accept})[0]
+			v := fixture.VerdictOn(m.World, m.RoomID, ref)
 			expect.Equal(t, v.Outcome, core.Void)
 			expect.Equal(t, v.Why, "consent")
 			if b := m.Booking(id); b.State != core.StateRequested || b.Held.Nights() > 0 {
@@ -262,11 +262,11 @@ func TestStrangersWord(t *testing.T) {
 			lost := *accept
 			lost.Consent = core.Ref{Device: m.Host.ID, Seq: 999}
 			m.Later()
-			keeper.Write(core.Draft{Subject: m.RoomInner, Fact: &lost})
+			keeper.Write(core.Draft{Subject: m.RoomID, Fact: &lost})
 			if b := m.Booking(id); b.State != core.StateRequested || b.Held != m.Dates {
 				t.Errorf("with the host's consent gone the booking is %v and holds %v", b.State, b.Held)
 			}
-			m.Host.Write(core.Draft{Subject: m.RoomInner, Fact: &core.BookingConsented{Booking: id}})
+			m.Host.Write(core.Draft{Subject: m.RoomID, Fact: &core.BookingConsented{Booking: id}})
 			if b := m.Booking(id); b.State != core.StateAccepted || b.Held != m.Dates {
 				t.Errorf("with it given again the booking is %v and holds %v (%s)", b.State, b.Held, fixture.Trail(b))
 			}

@@ -41,7 +41,7 @@ func (c *checker) requesting(drafts []core.Draft) error {
 		return err
 	}
 	unsent := &core.Booking{Facts: request.Facts, Dates: request.Facts.Dates}
-	doubts, err := bookings.CautionsAbout(c, r, unsent, rooms.NeverSuggest|rooms.Warn)
+	doubts, err := bookings.CautionsAbout(c, r, unsent, rooms.LevelNeverSuggest|rooms.LevelWarn)
 	c.add(Read, doubts...)
 	return errors.Join(err, c.requestTerms(drafts), c.bookedInLookalike(r, unsent), c.warnAbout(request.Facts.People, r.ID), c.letting(r, false))
 }

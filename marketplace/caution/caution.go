@@ -18,7 +18,6 @@ import (
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/volunteers"
 	"settle.example/settle/marketplace/volunteers/match"
-	"settle.example/settle/marketplace/volunteers/named"
 )
 
 // rule adds a command's cautions, given what it would write. There are no drafts if it would be refused.
@@ -68,11 +67,11 @@ func ruleFor(cmd command.Command) rule {
 		}
 	case bookings.CorrectBooking:
 		return func(c *checker, drafts []core.Draft) error { return c.correcting(cmd, drafts) }
-	case arrivals.ChangeArrival, arrivals.EditPersonal, named.Note:
+	case arrivals.ChangeArrival, arrivals.EditPersonal, match.NoteHelper:
 		return (*checker).editingGuest
-	case named.Add:
+	case match.AddHelper:
 		return func(c *checker, _ []core.Draft) error { return c.takingOn(cmd.Guest, cmd.Kind) }
-	case named.Match:
+	case match.ConfirmHelper:
 		return func(c *checker, _ []core.Draft) error { return c.takingOn(cmd.Guest, cmd.Kind) }
 	case bookings.AnswerChange:
 		return func(c *checker, _ []core.Draft) error { return c.answering(cmd) }
@@ -175,42 +174,4 @@ func Covers(cmd command.Command) bool {
 		return slices.ContainsFunc(cmd.Commands, Covers)
 	}
 	return ruleFor(cmd) != nil
-}
-
-type shown struct {
-	command.Command
-	like      command.Command // whose cautions it has
-	sentences []string
-}
-
-// Shown marks a command with what a page displayed, so that nobody is asked twice. A caution that has arisen or changed
-// since then is still asked about.
-func Shown(cmd command.Command, sentences ...string) command.Command {
-	return shown{cmd, cmd, sentences}
-}
-
-// Instead replaces a command, and keeps what was shown with it.
-func Instead(was, cmd command.Command) command.Command {
-	marked, _ := was.(shown)
-	return Shown(cmd, marked.sentences...)
-}
-
-// Like gives a command the cautions of another that it wraps.
-func Like(wrapped, cmd command.Command) command.Command {
-	return shown{cmd, wrapped, nil}
-}
-
-// Plain removes the marks of [Shown], which would hide a command's type from the store and from Undo.
-func Plain(cmd command.Command) command.Command {
-	switch cmd := cmd.(type) {
-	case shown:
-		return Plain(cmd.Command)
-	case command.Batch:
-		cmd.Commands = slices.Clone(cmd.Commands)
-		for i, each := range cmd.Commands {
-			cmd.Commands[i] = Plain(each)
-		}
-		return cmd
-	}
-	return cmd
 }

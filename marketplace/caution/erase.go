@@ -10,7 +10,7 @@ import (
 )
 
 // erasing gives the reference for rent that finance has been sent, because later copies of the list will have no name.
-func (c *checker) erasing(theCommand amend.ErasePerson, drafts []core.Draft) error {
+func (c *checker) erasing(erase amend.ErasePerson, drafts []core.Draft) error {
 	view, ok := command.ViewAs[payment.View](c)
 	if !ok || drafts == nil {
 		return nil
@@ -19,7 +19,7 @@ func (c *checker) erasing(theCommand amend.ErasePerson, drafts []core.Draft) err
 	if err != nil {
 		return err
 	}
-	host := merges.Kept(cmp.Or(theCommand.Person, c.Actor().Person))
+	host := merges.Kept(cmp.Or(erase.Person, c.Actor().Person))
 	rent, err := view.HostRent(host)
 	unpaid := rent.Total(payment.Sent) + rent.ToRecover()
 	person := c.System().Persons[host]
@@ -33,6 +33,6 @@ func (c *checker) erasing(theCommand amend.ErasePerson, drafts []core.Draft) err
 	}
 	c.add(CheckFirst, unpaid.String()+" of "+whose+" rent is not marked as paid. Erasing removes "+their+
 		" name and contact details, but any unpaid rent is still owed. Make sure that the finance team has "+their+
-		" details for payee reference "+payment.Reference(host)+".")
+		" details for payee reference "+payment.PayeeReference(host)+".")
 	return err
 }

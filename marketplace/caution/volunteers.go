@@ -5,6 +5,7 @@ import (
 
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/notice/coming"
 	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/volunteers"
 	"settle.example/settle/marketplace/volunteers/match"
@@ -69,8 +70,8 @@ func (c *checker) goingAway(drafts []core.Draft) error {
 		return nil
 	}
 	before, errDays := volunteers.DaysAwayOf(c, profile.Person)
-	theRooms, errRooms := match.RoomsOf(c, profile.Person)
-	for _, r := range theRooms {
+	offered, errRooms := match.RoomsOf(c, profile.Person)
+	for _, r := range offered {
 		for _, b := range r.Bookings {
 			isComing := b.StateAt(c.now()).In(core.StateAccepted, core.StateConfirmed) && b.Dates.From >= c.today()
 			was := bookings.Placement{Room: r, Nights: b.Dates, DaysAway: before}
@@ -82,4 +83,14 @@ func (c *checker) goingAway(drafts []core.Draft) error {
 		}
 	}
 	return errors.Join(errDays, errRooms)
+}
+
+// acceptingPickup warns if the answer is to a landing that has since changed.
+func (c *checker) acceptingPickup(pairing core.ID, drafts []core.Draft) {
+	if moved, _ := drafted[*core.PairingRetimed](drafts); moved != nil {
+		return
+	}
+	if lands, airport := volunteers.NewLanding(c, pairing); !lands.IsZero() {
+		c.add(Read, coming.FlightChanged(lands, airport)+" A task on the Home page will ask whether the driver can still go.")
+	}
 }

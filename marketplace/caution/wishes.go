@@ -37,7 +37,7 @@ func (c *checker) removedWishes(change arrivals.RecordAnswers) (removed []string
 	if err != nil {
 		return nil, err
 	}
-	was, err := volunteers.ArrivalMatchFacts(a, c.Opened)
+	was, err := volunteers.MatchFactsOf(a, c.Opened)
 	if help, given := change.Texts[core.FieldHelp]; given {
 		removed = slices.DeleteFunc(was.Answers.Help(), func(kind string) bool { return strings.Contains(strings.ToLower(help), kind) })
 	}

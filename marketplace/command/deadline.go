@@ -22,7 +22,7 @@ func IsCivilHour(at core.Instant) bool {
 // UsualDeadline returns when any question that is asked now expires, unless its answer is needed sooner. Only working
 // days count, because leads record many of the answers.
 func UsualDeadline(now core.Instant) core.Instant {
-	end := AfterWorkingHours(now, int(AnswerWithin/time.Hour))
+	end := AfterWorkingHours(now, int(answerWithin/time.Hour))
 	if end == core.StartOf(end.Date()) { // "by Wednesday, 23:59" is clearer than "by Thursday, 00:00"
 		return end - 1
 	}
@@ -101,13 +101,5 @@ func AfterWorkingHours(at core.Instant, hours int) core.Instant {
 	}
 }
 
-// The timing of a call, in which hosts or volunteers are asked in turn.
-const (
-	CallHour    core.Instant = 60 * 60
-	CallStandby              = 12 * CallHour // before another lead's computer takes a turn
-	CallSoon                 = 14            // days before the first night from which a turn is one working day, not two
-	CallUrgent               = 2             // days before it from which all hosts are asked at once
-)
-
-// AnswerWithin is how long a volunteer, like a host, has to answer. Only working days count.
-const AnswerWithin = 72 * time.Hour
+// answerWithin is how long a volunteer, like a host, has to answer. Only working days count.
+const answerWithin = 72 * time.Hour

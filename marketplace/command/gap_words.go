@@ -64,3 +64,32 @@ func (g Gap) names() (label, words string) {
 	}
 	return "No bed " + day, "No bed from " + day
 }
+
+func (g Gap) misfitLabel() string {
+	switch g.Cause {
+	case CauseAway:
+		return "Volunteer is away"
+	case CauseDeclined:
+		return "Volunteer declined"
+	case CauseNeeds:
+		return "Room may not suit"
+	case CauseGone:
+		return "Volunteer has left"
+	case CauseLeaving:
+		return "Leaving early"
+	case CauseRedirected:
+		return "Driver has old address"
+	case CauseUnapproved:
+		return g.ofRoomOrHelp("Host not approved", "Volunteer not approved")
+	case CauseChanged:
+		return g.ofRoomOrHelp("Room needs checking", "Help needs checking")
+	}
+	return g.ofRoomOrHelp("Room too small", "Car may be too small")
+}
+
+func (g Gap) ofRoomOrHelp(room, help string) string {
+	if g.OfPickup() {
+		return help
+	}
+	return room
+}

@@ -1,6 +1,7 @@
 package command
 
 import (
+	"slices"
 	"sync/atomic"
 
 	"settle.example/settle/marketplace/core"
@@ -122,4 +123,41 @@ type AccessRow struct {
 	Void    bool
 	Org     string        // of the arrival that it is about; before the move, if it is one
 	Targets []*core.Entry // that it erased
+}
+
+// UnreadMessage is a message about a booking that its reader has not read.
+type UnreadMessage struct {
+	ID, Booking, Arrival, Author core.ID
+	Letter                       core.Ref
+	At                           core.Instant
+	To                           core.Side
+
+	Host   core.ID   // of the room, if they have joined Settle
+	Org    string    // whose leads it is for; empty if it is for the host
+	Lead   core.ID   // the one of them who is responsible for the guest, if anybody is
+	ReadBy []core.ID // leads who have read it only for themselves
+}
+
+// IsFor reports whether a person still has to read the message. orgs is from their [core.Affairs].
+func (m *UnreadMessage) IsFor(person core.ID, orgs []string) bool {
+	switch {
+	case person.IsZero() || person == m.Author || slices.Contains(m.ReadBy, person):
+		return false
+	case m.Org == "":
+		return person == m.Host
+	}
+	return person != m.Host && (person == m.Lead || slices.Contains(orgs, m.Org)) // a host can also be a lead
+}
+
+// UntoldNights are those that a guest gave up by leaving early, while the host has not been told. Asking for them would
+// tell the host, which may not be safe.
+type UntoldNights struct {
+	Booking core.ID
+	Nights  core.Range
+}
+
+// AddressEntry names the entry that holds a home's address.
+type AddressEntry struct {
+	Home core.ID
+	In   core.Ref
 }

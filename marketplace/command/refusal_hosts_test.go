@@ -16,7 +16,7 @@ import (
 
 // listing is a draft of a room like the host's, in no home.
 func listing(s *fixture.Refusal, edit func(*core.RoomFacts)) rooms.ListRoom {
-	c := rooms.ListRoom{Facts: s.Room(s.RoomInner).Facts, Words: rooms.RoomWords{Title: "Garden room"}, Week: 9000, Safety: *newChecks(s).Safety}
+	c := rooms.ListRoom{Facts: s.Room(s.RoomID).Facts, Words: rooms.RoomWords{Title: "Garden room"}, Week: 9000, Safety: *newChecks(s).Safety}
 	c.Facts.Home, c.Facts.Host, c.Facts.HostOrg = core.ID{}, core.ID{}, ""
 	edit(&c.Facts)
 	return c
@@ -27,7 +27,7 @@ func unclaimed(s *fixture.Refusal) core.ID {
 }
 
 func photo(s *fixture.Refusal, n byte) rooms.AddPhoto {
-	return rooms.AddPhoto{Room: s.RoomInner, Photo: core.BlobID{n}, Width: 8, Height: 8, Size: 8}
+	return rooms.AddPhoto{Room: s.RoomID, Photo: core.BlobID{n}, Width: 8, Height: 8, Size: 8}
 }
 
 var roomRefusals = fixture.Refusals{
@@ -35,42 +35,42 @@ var roomRefusals = fixture.Refusals{
 		s.No(s.Driver, rooms.AddHome{OfOrganisation: true, LodgerLimit: 1, Address: "2 Mill Lane"}).By(s.Lead)
 	},
 	"can change this home": func(s *fixture.Refusal) {
-		s.No(s.Driver, rooms.ChangeHome{Home: s.Room(s.RoomInner).Facts.Home, LodgerLimit: 1, Address: "1 Mill Lane"}).By(s.Host, s.HostsLead())
+		s.No(s.Driver, rooms.ChangeHome{Home: s.Room(s.RoomID).Facts.Home, LodgerLimit: 1, Address: "1 Mill Lane"}).By(s.Host, s.HostsLead())
 	},
 	"Enter the address again": func(s *fixture.Refusal) {
-		home := s.Room(s.RoomInner).Facts.Home
+		home := s.Room(s.RoomID).Facts.Home
 		s.No(s.HostsLead(), rooms.ChangeHome{Home: home, LodgerLimit: 1}).May(s.Who, rooms.ChangeHome{Home: home, LodgerLimit: 1, Address: "2 Mill Lane"})
 	},
 	"A move can only be recorded": func(s *fixture.Refusal) {
-		s.No(s.Driver, rooms.RecordMove{Room: s.RoomInner}).By(s.Host, s.HostsLead())
+		s.No(s.Driver, rooms.RecordMove{Room: s.RoomID}).By(s.Host, s.HostsLead())
 	},
 	"Save it as a move": func(s *fixture.Refusal) {
-		move := rooms.GiveAddress{Home: s.Room(s.RoomInner).Facts.Home, Address: "9 Oak Road"}
+		move := rooms.GiveAddress{Home: s.Room(s.RoomID).Facts.Home, Address: "9 Oak Road"}
 		s.No(s.Host, rooms.SayIfMoved{Command: move}).May(s.Host, rooms.SayIfMoved{Command: move, Moved: true})
 	},
 	"Ask them to transfer the calendar": func(s *fixture.Refusal) {
 		lead := s.HostsLead()
-		s.No(lead, rooms.HandKeeper{Room: s.RoomInner, To: lead.ID}).May(s.Founder, rooms.TakeKeeper{Room: s.RoomInner}).By(s.Host)
+		s.No(lead, rooms.HandKeeper{Room: s.RoomID, To: lead.ID}).May(s.Founder, rooms.TakeKeeper{Room: s.RoomID}).By(s.Host)
 	},
 	"Transfer the calendar to": func(s *fixture.Refusal) {
-		s.No(s.Host, rooms.HandKeeper{Room: s.RoomInner, To: s.Lead.ID})
-		s.May(s.Host, rooms.HandKeeper{Room: s.RoomInner, To: s.Host.Second().ID}).May(s.Host, rooms.HandKeeper{Room: s.RoomInner, To: s.HostsLead().ID})
+		s.No(s.Host, rooms.HandKeeper{Room: s.RoomID, To: s.Lead.ID})
+		s.May(s.Host, rooms.HandKeeper{Room: s.RoomID, To: s.Host.Second().ID}).May(s.Host, rooms.HandKeeper{Room: s.RoomID, To: s.HostsLead().ID})
 	},
-	"(who manages access) can take over this": func(s *fixture.Refusal) { s.No(s.Lead, rooms.TakeKeeper{Room: s.RoomInner}).By(s.Founder) },
-	"already manages this room’s calendar":    func(s *fixture.Refusal) { s.No(s.Host, rooms.HandKeeper{Room: s.RoomInner, To: s.Host.ID}).Final() },
+	"(who manages access) can take over this": func(s *fixture.Refusal) { s.No(s.Lead, rooms.TakeKeeper{Room: s.RoomID}).By(s.Founder) },
+	"already manages this room’s calendar":    func(s *fixture.Refusal) { s.No(s.Host, rooms.HandKeeper{Room: s.RoomID, To: s.Host.ID}).Final() },
 	"end that booking first": func(s *fixture.Refusal) {
-		s.No(s.Host, rooms.BlockDates{Room: s.RoomInner, Ranges: []core.Range{s.Dates}}).Do(s.Host, bookings.CancelBooking{Booking: s.BookingInner}).Again()
+		s.No(s.Host, rooms.BlockDates{Room: s.RoomID, Ranges: []core.Range{s.Dates}}).Do(s.Host, bookings.CancelBooking{Booking: s.BookingID}).Again()
 	},
 	"No rent cap applies": func(s *fixture.Refusal) {
 		c := listing(s, func(*core.RoomFacts) {})
-		s.World = markettest.NewWorldWith(s.T, markettest.Options{Founding: func(f *rooms.Founding) { f.Cap.From += 30 }})
+		s.World = markettest.NewWorldWith(s.T, markettest.Options{Founding: func(f *rooms.SystemFounding) { f.Cap.From += 30 }})
 		s.No(s.Founder, c).Do(s.Founder, capOf(s, 90)).Again()
 	},
 	"is no rent cap": func(s *fixture.Refusal) {
 		s.No(s.Host, listing(s, func(f *core.RoomFacts) { f.Area = "Dover" })).Do(s.Founder, capOf(s, 90, core.CapArea{Area: "Dover", Average: 13000})).Again()
 	},
 	"of £117.71 or less": func(s *fixture.Refusal) {
-		s.No(s.Host, rooms.PriceRoom{Room: s.RoomInner, Week: 20000}).May(s.Host, rooms.PriceRoom{Room: s.RoomInner, Week: 11771})
+		s.No(s.Host, rooms.PriceRoom{Room: s.RoomID, Week: 20000}).May(s.Host, rooms.PriceRoom{Room: s.RoomID, Week: 11771})
 	},
 	"restore the missing areas": func(s *fixture.Refusal) {
 		whole := capOf(s, 90, core.CapArea{Area: "Dover", Average: 13000})
@@ -81,11 +81,11 @@ var roomRefusals = fixture.Refusals{
 		s.Do(s.Founder, whole).Again()
 	},
 	"Pause the listing first": func(s *fixture.Refusal) {
-		s.No(s.Host, changing(s, func(f *core.RoomFacts) { f.Guards = 0 })).Do(s.Host, bookings.MoveRoom{Room: s.RoomInner, To: core.RoomPaused}).Again()
+		s.No(s.Host, changing(s, func(f *core.RoomFacts) { f.Guards = 0 })).Do(s.Host, bookings.MoveRoom{Room: s.RoomID, To: core.RoomPaused}).Again()
 	},
 	"Enter the title and description": func(s *fixture.Refusal) {
 		c := changing(s, func(f *core.RoomFacts) { f.GapDays = 1 })
-		s.Host.Write(core.Draft{Subject: s.RoomInner, Fact: &core.RoomChanged{Facts: c.Facts}})
+		s.Host.Write(core.Draft{Subject: s.RoomID, Fact: &core.RoomChanged{Facts: c.Facts}})
 		s.No(s.Host, c)
 		c.Words = &rooms.RoomWords{Title: "Garden room"}
 		s.May(s.Host, c)
@@ -94,33 +94,33 @@ var roomRefusals = fixture.Refusals{
 		s.No(s.Host, rooms.StateCommute{Room: unclaimed(s), Commute: core.Commute{Site: "RA201", By: "none"}}).By(s.Lead)
 	},
 	"workplace that this travel time is for": func(s *fixture.Refusal) {
-		s.No(s.Host, rooms.StateCommute{Room: s.RoomInner, Commute: core.Commute{Site: "LHR", By: "none"}}).
-			May(s.Host, rooms.StateCommute{Room: s.RoomInner, Commute: core.Commute{Site: "RA201", By: "none"}})
+		s.No(s.Host, rooms.StateCommute{Room: s.RoomID, Commute: core.Commute{Site: "LHR", By: "none"}}).
+			May(s.Host, rooms.StateCommute{Room: s.RoomID, Commute: core.Commute{Site: "RA201", By: "none"}})
 	},
 	"how many minutes it takes": func(s *fixture.Refusal) {
-		s.No(s.Host, rooms.StateCommute{Room: s.RoomInner, Commute: core.Commute{Site: "RA201", By: "bus"}}).
-			May(s.Host, rooms.StateCommute{Room: s.RoomInner, Commute: core.Commute{Site: "RA201", By: "bus", Minutes: 20}})
+		s.No(s.Host, rooms.StateCommute{Room: s.RoomID, Commute: core.Commute{Site: "RA201", By: "bus"}}).
+			May(s.Host, rooms.StateCommute{Room: s.RoomID, Commute: core.Commute{Site: "RA201", By: "bus", Minutes: 20}})
 	},
 	"has not claimed this room yet": func(s *fixture.Refusal) { s.No(s.Host, rooms.ReconfirmRoom{Room: unclaimed(s)}).By(s.Founder) },
 	"Only the host can change this room": func(s *fixture.Refusal) {
-		s.No(s.Lead, rooms.ReconfirmRoom{Room: s.RoomInner}).May(s.Founder, bookings.MoveRoom{Room: s.RoomInner, To: core.RoomSuspended}).By(s.Host)
+		s.No(s.Lead, rooms.ReconfirmRoom{Room: s.RoomID}).May(s.Founder, bookings.MoveRoom{Room: s.RoomID, To: core.RoomSuspended}).By(s.Host)
 	},
 	"Only the host can block these dates": func(s *fixture.Refusal) {
-		away := rooms.BlockDates{Room: s.RoomInner, Ranges: []core.Range{s.Stay(200, 7)}}
-		s.No(s.Founder, away).May(s.Founder, bookings.MoveRoom{Room: s.RoomInner, To: core.RoomSuspended}).By(s.Host)
+		away := rooms.BlockDates{Room: s.RoomID, Ranges: []core.Range{s.Stay(200, 7)}}
+		s.No(s.Founder, away).May(s.Founder, bookings.MoveRoom{Room: s.RoomID, To: core.RoomSuspended}).By(s.Host)
 	},
 	"can offer the room again for them": func(s *fixture.Refusal) {
 		s.Do(s.Founder, members.RevokeDevice{Device: s.Host.ID})
-		s.No(s.Lead, rooms.ReconfirmRoom{Room: s.RoomInner})
-		s.May(s.Founder, bookings.MoveRoom{Room: s.RoomInner, To: core.RoomSuspended})
+		s.No(s.Lead, rooms.ReconfirmRoom{Room: s.RoomID})
+		s.May(s.Founder, bookings.MoveRoom{Room: s.RoomID, To: core.RoomSuspended})
 	},
 	"make the room available again": func(s *fixture.Refusal) {
 		s.AdvanceTo(s.Today() + 320)
-		s.No(s.Host, rooms.ReconfirmRoom{Room: s.RoomInner}).Do(s.Host, newChecks(s)).May(s.Lead, s.Request(5, 7))
+		s.No(s.Host, rooms.ReconfirmRoom{Room: s.RoomID}).Do(s.Host, newChecks(s)).May(s.Lead, s.Request(5, 7))
 	},
 	"Set a rent before you publish": func(s *fixture.Refusal) {
 		draftRoom(s)
-		s.No(s.Host, bookings.MoveRoom{Room: s.RoomInner, To: core.RoomLive}).Do(s.Host, rooms.PriceRoom{Room: s.RoomInner, Week: 9000}).Again()
+		s.No(s.Host, bookings.MoveRoom{Room: s.RoomID, To: core.RoomLive}).Do(s.Host, rooms.PriceRoom{Room: s.RoomID, Week: 9000}).Again()
 	},
 	"until its host has been added": func(s *fixture.Refusal) {
 		s.Later()
@@ -128,13 +128,13 @@ var roomRefusals = fixture.Refusals{
 			f.Import, f.Pending = core.AwaitedRoomKey(core.SubjectOf(s.Founder.View().Next(0))), true
 		})
 		c.Contact = rooms.RoomContact{HostName: "Una Marsh", Phone: "07700 900321"}
-		s.RoomInner = s.Founder.Do(c).Began[0]
-		s.No(s.Founder, bookings.MoveRoom{Room: s.RoomInner, To: core.RoomLive}).Do(s.Founder, imports.AddAwaitedHost{Room: s.RoomInner})
-		s.May(s.Founder, bookings.MoveRoom{Room: s.RoomInner, To: core.RoomPaused})
+		s.RoomID = s.Founder.Do(c).Began[0]
+		s.No(s.Founder, bookings.MoveRoom{Room: s.RoomID, To: core.RoomLive}).Do(s.Founder, imports.AddAwaitedHost{Room: s.RoomID})
+		s.May(s.Founder, bookings.MoveRoom{Room: s.RoomID, To: core.RoomPaused})
 	},
 	"First add these details": func(s *fixture.Refusal) {
-		s.RoomInner = s.Host.Room(func(l *rooms.ListRoom) { l.Live, l.Safety = false, rooms.RoomSafety{} })
-		s.No(s.Host, bookings.MoveRoom{Room: s.RoomInner, To: core.RoomLive}).Do(s.Host, newChecks(s)).Again()
+		s.RoomID = s.Host.Room(func(l *rooms.ListRoom) { l.Live, l.Safety = false, rooms.RoomSafety{} })
+		s.No(s.Host, bookings.MoveRoom{Room: s.RoomID, To: core.RoomLive}).Do(s.Host, newChecks(s)).Again()
 	},
 	"Add the home first": func(s *fixture.Refusal) {
 		c := listing(s, func(*core.RoomFacts) {})
@@ -158,17 +158,17 @@ var roomRefusals = fixture.Refusals{
 		s.No(s.Host, listing(s, func(f *core.RoomFacts) { f.Home = s.Founder.Home() })).May(s.Host, listing(s, func(f *core.RoomFacts) { f.Home = s.Host.Home() }))
 	},
 	"can suspend a listing": func(s *fixture.Refusal) {
-		s.No(s.Host, bookings.MoveRoom{Room: s.RoomInner, To: core.RoomSuspended}).By(s.Founder)
+		s.No(s.Host, bookings.MoveRoom{Room: s.RoomID, To: core.RoomSuspended}).By(s.Founder)
 	},
 	"status is already “Live”": func(s *fixture.Refusal) {
-		s.No(s.Host, bookings.MoveRoom{Room: s.RoomInner, To: core.RoomLive}).Final()
+		s.No(s.Host, bookings.MoveRoom{Room: s.RoomID, To: core.RoomLive}).Final()
 	},
 	"cannot stop offering the": func(s *fixture.Refusal) {
-		way(s.No(s.Host, bookings.MoveRoom{Room: s.RoomInner, To: core.RoomRetired}))
+		way(s.No(s.Host, bookings.MoveRoom{Room: s.RoomID, To: core.RoomRetired}))
 	},
 	"already has a host": func(s *fixture.Refusal) {
-		s.No(s.Join("Jo Marsh", "RTP", core.RoleHost), rooms.ClaimRoom{Room: s.RoomInner})
-		s.Do(s.Founder, bookings.MoveRoom{Room: s.RoomInner, To: core.RoomSuspended}).May(s.Who, listing(s, func(*core.RoomFacts) {}))
+		s.No(s.Join("Jo Marsh", "RTP", core.RoleHost), rooms.ClaimRoom{Room: s.RoomID})
+		s.Do(s.Founder, bookings.MoveRoom{Room: s.RoomID, To: core.RoomSuspended}).May(s.Who, listing(s, func(*core.RoomFacts) {}))
 	},
 	"has no host": func(s *fixture.Refusal) {
 		s.No(s.Host, rooms.ClaimRoom{Room: s.Lead.Do(listing(s, func(f *core.RoomFacts) { f.Supply = core.SupplyTrust })).Began[0]}).Final()
@@ -179,21 +179,21 @@ var roomRefusals = fixture.Refusals{
 		for n := range byte(core.MaxPhotos) {
 			s.Do(s.Host, photo(s, n+1))
 		}
-		s.No(s.Host, photo(s, 99)).Do(s.Host, rooms.RemovePhoto{Room: s.RoomInner, Photo: core.BlobID{1}}).Again()
+		s.No(s.Host, photo(s, 99)).Do(s.Host, rooms.RemovePhoto{Room: s.RoomID, Photo: core.BlobID{1}}).Again()
 	},
 }
 
 func yes(s *fixture.Refusal) volunteers.AnswerPairing {
-	return volunteers.AnswerPairing{Pairing: s.Lead.Ask(s.OfferInner, s.Lead.Arrival()), Accept: true}
+	return volunteers.AnswerPairing{Pairing: s.Lead.Ask(s.OfferID, s.Lead.Arrival()), Accept: true}
 }
 
 func anotherVolunteer(s *fixture.Refusal) *fixture.Refusal {
 	c := s.Command.(volunteers.AskVolunteer)
-	c.Offer = s.Founder.Offer(func(o *volunteers.MakeOffer) { o.Facts.Kind = s.Offer(s.OfferInner).Facts.Kind })
+	c.Offer = s.Founder.Offer(func(o *volunteers.MakeOffer) { o.Facts.Kind = s.Offer(s.OfferID).Facts.Kind })
 	return s.May(s.Who, c)
 }
 
-func asBuddy(s *fixture.Refusal) { s.OfferInner = s.Driver.Offer(fixture.Buddy(1)) }
+func asBuddy(s *fixture.Refusal) { s.OfferID = s.Driver.Offer(fixture.AsBuddy(1)) }
 
 func overbooked(s *fixture.Refusal) {
 	first, second := yes(s), yes(s)
@@ -201,7 +201,7 @@ func overbooked(s *fixture.Refusal) {
 }
 
 func reimported(s *fixture.Refusal, edit func(*core.OfferFacts)) {
-	c := imports.ImportOffer{Facts: s.Offer(s.OfferInner).Facts}
+	c := imports.ImportOffer{Facts: s.Offer(s.OfferID).Facts}
 	c.Facts.Import = [16]byte{1}
 	s.Do(s.Lead, c)
 	edit(&c.Facts)
@@ -212,27 +212,27 @@ func reimported(s *fixture.Refusal, edit func(*core.OfferFacts)) {
 
 var welcomeRefusals = fixture.Refusals{
 	"an offer for yourself": func(s *fixture.Refusal) {
-		s.No(s.Host, volunteers.MakeOffer{Facts: s.Offer(s.OfferInner).Facts}).By(s.Lead, s.Driver)
+		s.No(s.Host, volunteers.MakeOffer{Facts: s.Offer(s.OfferID).Facts}).By(s.Lead, s.Driver)
 	},
 	"Use that computer to change": func(s *fixture.Refusal) {
 		s.No(s.Lead, s.Offering(func(f *core.OfferFacts) { f.Capacity = 2 })).By(s.Driver)
 	},
-	"can change this offer": func(s *fixture.Refusal) { s.No(s.Host, volunteers.MoveOffer{Offer: s.OfferInner}).By(s.Driver, s.Lead) },
+	"can change this offer": func(s *fixture.Refusal) { s.No(s.Host, volunteers.MoveOffer{Offer: s.OfferID}).By(s.Driver, s.Lead) },
 	"last day to a future date": func(s *fixture.Refusal) {
 		s.Offers(func(f *core.OfferFacts) { f.Until = s.Today() - 1 })
-		s.No(s.Driver, volunteers.MoveOffer{Offer: s.OfferInner}).Offers(func(f *core.OfferFacts) { f.Until += 9 }).Again()
+		s.No(s.Driver, volunteers.MoveOffer{Offer: s.OfferID}).Offers(func(f *core.OfferFacts) { f.Until += 9 }).Again()
 	},
 	"another type of help": func(s *fixture.Refusal) { reimported(s, func(f *core.OfferFacts) { f.Kind = core.OfferBuddy }) },
 	"someone else's offer": func(s *fixture.Refusal) { reimported(s, func(f *core.OfferFacts) { f.Volunteer = s.Lead.Person }) },
 	"Ask them to transfer the offer": func(s *fixture.Refusal) {
-		s.No(s.Lead, volunteers.HandOffer{Offer: s.OfferInner, To: s.Lead.ID}).May(s.Founder, volunteers.TakeOffer{Offer: s.OfferInner}).By(s.Driver)
+		s.No(s.Lead, volunteers.HandOffer{Offer: s.OfferID, To: s.Lead.ID}).May(s.Founder, volunteers.TakeOffer{Offer: s.OfferID}).By(s.Driver)
 	},
 	"Transfer the offer to": func(s *fixture.Refusal) {
-		s.No(s.Driver, volunteers.HandOffer{Offer: s.OfferInner, To: s.Host.ID}).May(s.Driver, volunteers.HandOffer{Offer: s.OfferInner, To: s.Lead.ID})
+		s.No(s.Driver, volunteers.HandOffer{Offer: s.OfferID, To: s.Host.ID}).May(s.Driver, volunteers.HandOffer{Offer: s.OfferID, To: s.Lead.ID})
 	},
 	"You cannot take over this": func(s *fixture.Refusal) {
-		s.Do(s.Founder, rooms.TakeKeeper{Room: s.RoomInner})
-		s.No(s.Lead, rooms.TakeKeeper{Room: s.RoomInner}).By(s.Join("Dee Cover", s.Room(s.RoomInner).Facts.HostOrg, core.RoleLead))
+		s.Do(s.Founder, rooms.TakeKeeper{Room: s.RoomID})
+		s.No(s.Lead, rooms.TakeKeeper{Room: s.RoomID}).By(s.Join("Dee Cover", s.Room(s.RoomID).Facts.HostOrg, core.RoleLead))
 	},
 	"volunteer no longer uses Settle": func(s *fixture.Refusal) {
 		anotherVolunteer(s.Do(s.Founder, members.RevokeDevice{Device: s.Driver.ID, Reason: core.ReasonLeft}).No(s.Lead, s.Question(0)))
@@ -242,7 +242,7 @@ var welcomeRefusals = fixture.Refusals{
 		anotherVolunteer(s.Do(s.Driver, yes(s)).No(s.Lead, s.Question(0)))
 	},
 	"offer is paused": func(s *fixture.Refusal) {
-		anotherVolunteer(s.Do(s.Driver, volunteers.MoveOffer{Offer: s.OfferInner, To: core.OfferPaused}).No(s.Lead, s.Question(0)))
+		anotherVolunteer(s.Do(s.Driver, volunteers.MoveOffer{Offer: s.OfferID, To: core.OfferPaused}).No(s.Lead, s.Question(0)))
 	},
 	"answer or withdraw the request": func(s *fixture.Refusal) { way(s.Do(s.Lead, s.Question(0)).No(s.Lead, s.Question(0))).Again() },
 	"Choose a time in the future":    func(s *fixture.Refusal) { s.No(s.Lead, s.Question(-40)).May(s.Lead, s.Question(0)) },
@@ -265,15 +265,15 @@ var welcomeRefusals = fixture.Refusals{
 		s.No(s.Host, volunteers.AnswerPairing{Pairing: yes(s).Pairing}).By(s.Driver, s.Lead)
 	},
 	"This request expired on": func(s *fixture.Refusal) { yes := yes(s); s.Advance(96 * time.Hour); s.No(s.Driver, yes).Final() },
-	"answered or withdrawn":   func(s *fixture.Refusal) { way(s.No(s.Driver, volunteers.AnswerPairing{Pairing: s.PairingInner})) },
+	"answered or withdrawn":   func(s *fixture.Refusal) { way(s.No(s.Driver, volunteers.AnswerPairing{Pairing: s.PairingID})) },
 	"to this computer first":  func(s *fixture.Refusal) { way(s.No(s.Driver.Second(), yes(s))).Again() },
 	"on that computer. If that computer is lost": func(s *fixture.Refusal) {
-		s.No(s.Lead, yes(s)).Do(s.Founder, volunteers.TakeOffer{Offer: s.OfferInner, To: s.Lead.ID}).Again()
+		s.No(s.Lead, yes(s)).Do(s.Founder, volunteers.TakeOffer{Offer: s.OfferID, To: s.Lead.ID}).Again()
 	},
 	"Settle will check": func(s *fixture.Refusal) {
 		laptop, yes := s.Driver.Second(), yes(s)
 		s.Driver.Offline()
-		s.Do(s.Driver, yes).Do(s.Founder, volunteers.TakeOffer{Offer: s.OfferInner, To: laptop.ID})
+		s.Do(s.Driver, yes).Do(s.Founder, volunteers.TakeOffer{Offer: s.OfferID, To: laptop.ID})
 		laptop.Offline()
 		s.Driver.Online()
 		s.No(s.Driver, yes)
@@ -283,35 +283,35 @@ var welcomeRefusals = fixture.Refusals{
 	"missing some earlier answers": func(s *fixture.Refusal) {
 		laptop, yes := s.Driver.Second(), yes(s)
 		s.Driver.Offline()
-		last := s.Driver.Do(volunteers.MoveOffer{Offer: s.OfferInner}).Refs[0]
-		s.Founder.Write(core.Draft{Subject: s.OfferInner, Fact: &core.OfferTaken{To: laptop.ID, Ends: s.Offer(s.OfferInner).Kept.Opened, Last: last}})
+		last := s.Driver.Do(volunteers.MoveOffer{Offer: s.OfferID}).Refs[0]
+		s.Founder.Write(core.Draft{Subject: s.OfferID, Fact: &core.OfferTaken{To: laptop.ID, Ends: s.Offer(s.OfferID).Kept.Opened, Last: last}})
 		s.No(laptop, yes).Driver.Online()
 		s.Again()
 	},
 	"your offer allows (1 at a time)": overbooked,
 	"Change your offer or":            func(s *fixture.Refusal) { asBuddy(s); overbooked(s) },
 	"match has already ended": func(s *fixture.Refusal) {
-		c := volunteers.TakeBackPairing{Pairing: s.PairingInner}
+		c := volunteers.TakeBackPairing{Pairing: s.PairingID}
 		s.Do(s.Lead, c).No(s.Lead, c).Final()
 	},
 	"only end a match": func(s *fixture.Refusal) {
 		way(s.No(s.Lead, volunteers.FinishPairing{Pairing: yes(s).Pairing, To: core.PairingDone}))
 	},
 	"as done instead": func(s *fixture.Refusal) {
-		s.No(s.Driver, volunteers.LogContact{Pairing: s.PairingInner}).May(s.Driver, volunteers.FinishPairing{Pairing: s.PairingInner, To: core.PairingDone})
+		s.No(s.Driver, volunteers.LogContact{Pairing: s.PairingID}).May(s.Driver, volunteers.FinishPairing{Pairing: s.PairingID, To: core.PairingDone})
 	},
 	"cannot record that you were in touch": func(s *fixture.Refusal) {
 		asBuddy(s)
 		way(s.No(s.Driver, volunteers.LogContact{Pairing: yes(s).Pairing})).Again()
 	},
 	"can change this request": func(s *fixture.Refusal) {
-		s.No(s.Host, volunteers.TakeBackPairing{Pairing: s.PairingInner}).By(s.Driver, s.Lead)
+		s.No(s.Host, volunteers.TakeBackPairing{Pairing: s.PairingID}).By(s.Driver, s.Lead)
 	},
 	"end the match and send": func(s *fixture.Refusal) {
 		asBuddy(s)
-		p := s.Lead.Ask(s.OfferInner, s.Other)
+		p := s.Lead.Ask(s.OfferID, s.OtherArrival)
 		s.Do(s.Driver, volunteers.AnswerPairing{Pairing: p, Accept: true})
-		s.Driver.Write(slices.Repeat([]core.Draft{{Subject: s.OfferInner, Fact: &core.ContactLogged{Pairing: p, On: s.Today()}}}, 2000)...)
+		s.Driver.Write(slices.Repeat([]core.Draft{{Subject: s.OfferID, Fact: &core.ContactLogged{Pairing: p, On: s.Today()}}}, 2000)...)
 		s.No(s.Driver, volunteers.LogContact{Pairing: p}).Do(s.Driver, volunteers.FinishPairing{Pairing: p, To: core.PairingEnded}).May(s.Lead, s.Question(0))
 	},
 }

@@ -14,7 +14,7 @@ import (
 var noticeRefusals = fixture.Refusals{
 	"to choose the always-on computer": func(s *fixture.Refusal) { s.No(s.Lead, members.NameNode{Device: s.Lead.ID}).By(s.Founder) },
 	"no longer has tasks for them": func(s *fixture.Refusal) {
-		message := arrivals.RecordMessage{Arrival: s.Other, Topic: arrivals.MessageCall}
+		message := arrivals.RecordMessage{Arrival: s.OtherArrival, Topic: arrivals.MessageCall}
 		s.May(s.Lead, message)
 		s.Advance(2 * 365 * 24 * time.Hour)
 		s.No(s.Lead, message) // the advice is to use email, outside Settle

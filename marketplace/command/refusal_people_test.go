@@ -15,17 +15,17 @@ import (
 
 // selfNamed gives an arrival a worry, and then a coordinator who names herself for pastoral support.
 func selfNamed(s *fixture.Refusal) (cora *markettest.Device, share arrivals.ShareConfidences) {
-	s.Do(s.Lead, arrivals.RecordAnswers{Arrival: s.Other, Texts: map[core.Field]string{core.FieldWorries: "The cold"}})
+	s.Do(s.Lead, arrivals.RecordAnswers{Arrival: s.OtherArrival, Texts: map[core.Field]string{core.FieldWorries: "The cold"}})
 	cora = s.Join("Cora Coordinator", "RXX", core.RoleCoordinator)
-	s.Do(cora, arrivals.NameTeam{Arrival: s.Other, Role: core.TeamPastoral, Person: cora.Person})
-	return cora, arrivals.ShareConfidences{Arrival: s.Other, With: cora.Person}
+	s.Do(cora, arrivals.NameTeam{Arrival: s.OtherArrival, Role: core.TeamPastoral, Person: cora.Person})
+	return cora, arrivals.ShareConfidences{Arrival: s.OtherArrival, With: cora.Person}
 }
 
 var peopleRefusals = fixture.Refusals{
 	"can share private answers and steps": func(s *fixture.Refusal) { s.No(selfNamed(s)).By(s.Lead) },
 	"You can only share these with a lead": func(s *fixture.Refusal) {
 		_, share := selfNamed(s)
-		s.No(s.Lead, arrivals.ShareConfidences{Arrival: s.Other, With: s.Host.Person}).May(s.Lead, share)
+		s.No(s.Lead, arrivals.ShareConfidences{Arrival: s.OtherArrival, With: s.Host.Person}).May(s.Lead, share)
 	},
 	"There is nothing to share": func(s *fixture.Refusal) {
 		_, share := selfNamed(s)
@@ -66,9 +66,9 @@ var peopleRefusals = fixture.Refusals{
 	},
 	"any note from their lead": func(s *fixture.Refusal) {
 		listed := imports.ImportRoom{Facts: listing(s, func(f *core.RoomFacts) { f.Import = [16]byte{1} }).Facts, Week: 9000}
-		s.RoomInner = s.Founder.Do(listed).Began[0]
+		s.RoomID = s.Founder.Do(listed).Began[0]
 		accept, jo := bookings.AcceptBooking{Booking: s.Requested(), OnlyIfRead: true}, s.Join("Jo Marsh", "RA2", core.RoleHost)
-		s.Do(jo, rooms.ClaimRoom{Room: s.RoomInner}).No(jo, accept).By(s.Founder)
+		s.Do(jo, rooms.ClaimRoom{Room: s.RoomID}).No(jo, accept).By(s.Founder)
 	},
 	"does not have the host role": func(s *fixture.Refusal) {
 		s.No(s.Founder, rooms.NameOwner{Room: unclaimed(s), Person: s.Driver.Person})
@@ -81,7 +81,7 @@ var peopleRefusals = fixture.Refusals{
 	"or to another host": func(s *fixture.Refusal) {
 		listing := listing(s, func(*core.RoomFacts) {})
 		listing.For = s.Join("Jo Marsh", "RTP", core.RoleHost).Person
-		s.No(s.Founder, rooms.NameOwner{Room: s.RoomInner, Person: listing.For}).May(s.Founder, listing)
+		s.No(s.Founder, rooms.NameOwner{Room: s.RoomID, Person: listing.For}).May(s.Founder, listing)
 	},
 	"a host who works for Royal Surrey NHS Foundation Trust": func(s *fixture.Refusal) {
 		room := unclaimed(s)

@@ -23,7 +23,7 @@ func accepted(s *fixture.Refusal) core.ID {
 
 func arrived(s *fixture.Refusal) *fixture.Refusal {
 	s.AdvanceTo(s.Dates.From + 5)
-	return s.Do(s.Lead, bookings.MarkArrived{Booking: s.BookingInner, On: s.Dates.From})
+	return s.Do(s.Lead, bookings.MarkArrived{Booking: s.BookingID, On: s.Dates.From})
 }
 
 func anotherRoom(s *fixture.Refusal) *fixture.Refusal {
@@ -33,9 +33,9 @@ func anotherRoom(s *fixture.Refusal) *fixture.Refusal {
 }
 
 func changing(s *fixture.Refusal, edit func(*core.RoomFacts)) rooms.ChangeRoom {
-	facts := s.Room(s.RoomInner).Facts
+	facts := s.Room(s.RoomID).Facts
 	edit(&facts)
-	return rooms.ChangeRoom{Room: s.RoomInner, Facts: facts}
+	return rooms.ChangeRoom{Room: s.RoomID, Facts: facts}
 }
 
 func terms(s *fixture.Refusal, edit func(*core.RoomFacts)) *fixture.Refusal {
@@ -43,13 +43,13 @@ func terms(s *fixture.Refusal, edit func(*core.RoomFacts)) *fixture.Refusal {
 }
 
 func draftRoom(s *fixture.Refusal) *fixture.Refusal {
-	s.RoomInner = s.Host.Room(func(l *rooms.ListRoom) { l.Live, l.Week = false, 0 })
+	s.RoomID = s.Host.Room(func(l *rooms.ListRoom) { l.Live, l.Week = false, 0 })
 	return s
 }
 
 func newChecks(s *fixture.Refusal) rooms.ChangeRoom {
 	on := s.Today()
-	return rooms.ChangeRoom{Room: s.RoomInner, Facts: s.Room(s.RoomInner).Facts, Safety: &rooms.RoomSafety{VouchedBy: "Ann", Gas: on, SmokeAlarm: on, COAlarm: on, Electrical: on}}
+	return rooms.ChangeRoom{Room: s.RoomID, Facts: s.Room(s.RoomID).Facts, Safety: &rooms.RoomSafety{VouchedBy: "Ann", Gas: on, SmokeAlarm: on, COAlarm: on, Electrical: on}}
 }
 
 func couple(s *fixture.Refusal) bookings.RequestBooking {
@@ -64,29 +64,31 @@ func capOf(s *fixture.Refusal, percent int, areas ...core.CapArea) rooms.SetCap 
 
 var arrivalRefusals = fixture.Refusals{
 	"record is already closed": func(s *fixture.Refusal) {
-		c := arrivals.CloseArrival{Arrival: s.Other}
+		c := arrivals.CloseArrival{Arrival: s.OtherArrival}
 		s.Do(s.Lead, c).No(s.Lead, c).Final()
 	},
-	"is already open": func(s *fixture.Refusal) { s.No(s.Lead, guests.ReopenArrival{Arrival: s.Other}).Final() },
+	"is already open": func(s *fixture.Refusal) { s.No(s.Lead, guests.ReopenArrival{Arrival: s.OtherArrival}).Final() },
 	"Reopen it first": func(s *fixture.Refusal) {
-		way(s.Do(s.Lead, arrivals.CloseArrival{Arrival: s.Other}).No(s.Lead, s.Request(5, 7))).Again()
+		way(s.Do(s.Lead, arrivals.CloseArrival{Arrival: s.OtherArrival}).No(s.Lead, s.Request(5, 7))).Again()
 	},
-	"can change this arrival’s record": func(s *fixture.Refusal) { s.No(s.Host, arrivals.CloseArrival{Arrival: s.Other}).By(s.Lead, s.Founder) },
+	"can change this arrival’s record": func(s *fixture.Refusal) {
+		s.No(s.Host, arrivals.CloseArrival{Arrival: s.OtherArrival}).By(s.Lead, s.Founder)
+	},
 	"can add arrivals": func(s *fixture.Refusal) {
-		s.No(s.Host, arrivals.RecordArrival{Facts: s.Arrival(s.Other).Facts}).By(s.Lead, s.Founder)
+		s.No(s.Host, arrivals.RecordArrival{Facts: s.Arrival(s.OtherArrival).Facts}).By(s.Lead, s.Founder)
 	},
 	"Ask one of those leads to make": func(s *fixture.Refusal) {
-		s.No(s.Founder, arrivals.ChangeArrival{Arrival: s.Other, Facts: s.Arrival(s.Other).Facts}).By(s.Lead)
+		s.No(s.Founder, arrivals.ChangeArrival{Arrival: s.OtherArrival, Facts: s.Arrival(s.OtherArrival).Facts}).By(s.Lead)
 	},
 	"Ask a lead at Surrey and Borders Partnership NHS Foundation Trust to merge": func(s *fixture.Refusal) {
-		s.No(s.Founder, amend.SamePerson{Arrival: s.ArrivalInner, Other: s.Other}).By(s.Lead)
+		s.No(s.Founder, amend.SamePerson{Arrival: s.ArrivalID, Other: s.OtherArrival}).By(s.Lead)
 	},
 	"Both records have a booking": func(s *fixture.Refusal) {
 		b := accepted(s)
-		s.No(s.Lead, amend.SamePerson{Arrival: s.ArrivalInner, Other: s.Other}).Do(s.Lead, bookings.CancelBooking{Booking: b}).Again()
+		s.No(s.Lead, amend.SamePerson{Arrival: s.ArrivalID, Other: s.OtherArrival}).Do(s.Lead, bookings.CancelBooking{Booking: b}).Again()
 	},
 	"private answers or steps that you cannot see": func(s *fixture.Refusal) {
-		facts := s.Arrival(s.Other).Facts
+		facts := s.Arrival(s.OtherArrival).Facts
 		join := amend.SamePerson{Arrival: s.Founder.Do(arrivals.RecordArrival{Facts: facts}).Began[0], Other: s.Founder.Do(arrivals.RecordArrival{Facts: facts}).Began[0]}
 		s.Later()
 		for _, id := range []core.ID{join.Arrival, join.Other} {
@@ -96,8 +98,8 @@ var arrivalRefusals = fixture.Refusals{
 	},
 	"merged into another record": func(s *fixture.Refusal) {
 		third := s.Lead.Arrival()
-		s.Do(s.Lead, amend.SamePerson{Arrival: s.ArrivalInner, Other: s.Other})
-		s.No(s.Lead, amend.SamePerson{Arrival: third, Other: s.Other}).May(s.Lead, amend.SamePerson{Arrival: third, Other: s.ArrivalInner})
+		s.Do(s.Lead, amend.SamePerson{Arrival: s.ArrivalID, Other: s.OtherArrival})
+		s.No(s.Lead, amend.SamePerson{Arrival: third, Other: s.OtherArrival}).May(s.Lead, amend.SamePerson{Arrival: third, Other: s.ArrivalID})
 	},
 }
 
@@ -108,29 +110,29 @@ var requestRefusals = fixture.Refusals{
 	},
 	"in the last 6 months": func(s *fixture.Refusal) {
 		s.AdvanceTo(s.Today() + 200)
-		anotherRoom(s.No(s.Lead, s.Request(5, 7))).Do(s.Host, rooms.ReconfirmRoom{Room: s.RoomInner}).Again()
+		anotherRoom(s.No(s.Lead, s.Request(5, 7))).Do(s.Host, rooms.ReconfirmRoom{Room: s.RoomID}).Again()
 	},
 	"not been published yet": func(s *fixture.Refusal) { anotherRoom(draftRoom(s).No(s.Lead, s.Request(5, 7))) },
 	"has paused": func(s *fixture.Refusal) {
-		anotherRoom(s.Do(s.Host, bookings.MoveRoom{Room: s.RoomInner, To: core.RoomPaused}).No(s.Lead, s.Request(5, 7)))
+		anotherRoom(s.Do(s.Host, bookings.MoveRoom{Room: s.RoomID, To: core.RoomPaused}).No(s.Lead, s.Request(5, 7)))
 	},
 	"really lives there now": func(s *fixture.Refusal) {
-		way(s.Do(s.Host, bookings.MoveRoom{Room: s.RoomInner, To: core.RoomPaused}).No(s.Lead, s.Request(-3, 7)))
+		way(s.Do(s.Host, bookings.MoveRoom{Room: s.RoomID, To: core.RoomPaused}).No(s.Lead, s.Request(-3, 7)))
 	},
 	"has suspended": func(s *fixture.Refusal) {
-		s.Other = s.ArrivalInner // who is booked there
-		anotherRoom(s.Do(s.Founder, bookings.MoveRoom{Room: s.RoomInner, To: core.RoomSuspended}).No(s.Lead, s.Request(40, 28)))
+		s.OtherArrival = s.ArrivalID // who is booked there
+		anotherRoom(s.Do(s.Founder, bookings.MoveRoom{Room: s.RoomID, To: core.RoomSuspended}).No(s.Lead, s.Request(40, 28)))
 	},
 	"room is no longer available": func(s *fixture.Refusal) {
-		s.RoomInner = s.Host.Room()
-		anotherRoom(s.Do(s.Host, bookings.MoveRoom{Room: s.RoomInner, To: core.RoomRetired}).No(s.Lead, s.Request(5, 7)))
+		s.RoomID = s.Host.Room()
+		anotherRoom(s.Do(s.Host, bookings.MoveRoom{Room: s.RoomID, To: core.RoomRetired}).No(s.Lead, s.Request(5, 7)))
 	},
 	"host no longer uses Settle": func(s *fixture.Refusal) {
-		s.Other = s.ArrivalInner
+		s.OtherArrival = s.ArrivalID
 		anotherRoom(s.Do(s.Founder, members.RevokeDevice{Device: s.Host.ID, Reason: core.ReasonLeft}).No(s.Lead, s.Request(40, 28)))
 	},
 	"needs to lower it": func(s *fixture.Refusal) {
-		s.Do(s.Founder, capOf(s, 50)).No(s.Lead, s.Request(5, 7)).Do(s.Host, rooms.PriceRoom{Room: s.RoomInner, Week: 5000}).Again()
+		s.Do(s.Founder, capOf(s, 50)).No(s.Lead, s.Request(5, 7)).Do(s.Host, rooms.PriceRoom{Room: s.RoomID, Week: 5000}).Again()
 	},
 	"sleeps 1 guest": func(s *fixture.Refusal) { anotherRoom(s.No(s.Lead, couple(s))) },
 	"Add more nights": func(s *fixture.Refusal) {
@@ -146,32 +148,32 @@ var requestRefusals = fixture.Refusals{
 		terms(s, func(f *core.RoomFacts) { f.GapDays = 2 }).No(s.Lead, s.Request(45, 7)).May(s.Lead, s.Request(70, 7))
 	},
 	"December 2026. Choose other dates or another room": func(s *fixture.Refusal) {
-		anotherRoom(s.Do(s.Host, rooms.BlockDates{Room: s.RoomInner, Ranges: []core.Range{s.Stay(68, 1000)}}).No(s.Lead, s.Request(45, 7))).May(s.Lead, s.Request(5, 7))
+		anotherRoom(s.Do(s.Host, rooms.BlockDates{Room: s.RoomID, Ranges: []core.Range{s.Stay(68, 1000)}}).No(s.Lead, s.Request(45, 7))).May(s.Lead, s.Request(5, 7))
 	},
 	"2 days between guests": func(s *fixture.Refusal) {
 		terms(s, func(f *core.RoomFacts) { f.GapDays = 2 }).No(s.Lead, s.Request(68, 7)).May(s.Lead, s.Request(70, 7))
 	},
 	"1 is already booked": func(s *fixture.Refusal) {
-		home := s.Room(s.RoomInner).Facts.Home
-		s.RoomInner = s.Host.Room(func(l *rooms.ListRoom) { l.Facts.Home = home })
+		home := s.Room(s.RoomID).Facts.Home
+		s.RoomID = s.Host.Room(func(l *rooms.ListRoom) { l.Facts.Home = home })
 		anotherRoom(s.Do(s.Host, rooms.ChangeHome{Home: home, LodgerLimit: 1}).No(s.Lead, s.Request(45, 7))).May(s.Lead, s.Request(5, 7))
 	},
 	"raise the limit": func(s *fixture.Refusal) {
-		home := s.Room(s.RoomInner).Facts.Home
+		home := s.Room(s.RoomID).Facts.Home
 		terms(s, func(f *core.RoomFacts) { f.Guests = 2 }).Do(s.Host, rooms.ChangeHome{Home: home, LodgerLimit: 1})
 		anotherRoom(s.No(s.Lead, couple(s))).Do(s.Host, rooms.ChangeHome{Home: home, LodgerLimit: 2}).Again()
 	},
 	"Wait for the answer or withdraw the request.": func(s *fixture.Refusal) { s.Requested(); way(s.No(s.Lead, s.Request(6, 7))).Again() },
 	"Cancel or shorten": func(s *fixture.Refusal) {
-		s.Other, s.RoomInner = s.ArrivalInner, s.Founder.Room()
-		s.No(s.Lead, s.Request(60, 14)).May(s.Lead, bookings.CancelBooking{Booking: s.BookingInner})
-		s.Do(s.Lead, bookings.ProposeChange{Booking: s.BookingInner, Dates: s.Stay(40, 20)}).Do(s.Host, bookings.AnswerChange{Booking: s.BookingInner, Agree: true}).Again()
+		s.OtherArrival, s.RoomID = s.ArrivalID, s.Founder.Room()
+		s.No(s.Lead, s.Request(60, 14)).May(s.Lead, bookings.CancelBooking{Booking: s.BookingID})
+		s.Do(s.Lead, bookings.ProposeChange{Booking: s.BookingID, Dates: s.Stay(40, 20)}).Do(s.Host, bookings.AnswerChange{Booking: s.BookingID, Agree: true}).Again()
 	},
 	"cannot request this room": func(s *fixture.Refusal) {
 		draftRoom(s)
-		s.No(s.Lead, bookings.DraftBooking{Room: s.RoomInner, Arrivals: []core.ID{s.Other}, Dates: s.Dates}).Do(s.Host, rooms.PriceRoom{Room: s.RoomInner, Week: 9000}).Again()
+		s.No(s.Lead, bookings.DraftBooking{Room: s.RoomID, Arrivals: []core.ID{s.OtherArrival}, Dates: s.Dates}).Do(s.Host, rooms.PriceRoom{Room: s.RoomID, Week: 9000}).Again()
 	},
-	"has already been sent": func(s *fixture.Refusal) { s.No(s.Lead, bookings.RequestBooking{Booking: s.BookingInner}).Final() },
+	"has already been sent": func(s *fixture.Refusal) { s.No(s.Lead, bookings.RequestBooking{Booking: s.BookingID}).Final() },
 	"a separate room for each": func(s *fixture.Refusal) {
 		c := s.Request(5, 7)
 		c.Arrivals = append(c.Arrivals, s.Founder.Arrival())
@@ -179,24 +181,24 @@ var requestRefusals = fixture.Refusals{
 	},
 	"cannot record nights": func(s *fixture.Refusal) {
 		draftRoom(s)
-		s.No(s.Lead, s.Request(-1, 1)).Do(s.Host, rooms.PriceRoom{Room: s.RoomInner, Week: 9000}).Again()
+		s.No(s.Lead, s.Request(-1, 1)).Do(s.Host, rooms.PriceRoom{Room: s.RoomID, Week: 9000}).Again()
 	},
 	"already been recorded for this guest": func(s *fixture.Refusal) { s.Do(s.Host, s.Request(-1, 1)).No(s.Lead, s.Request(-1, 1)).Final() },
 	"the other guest’s dates": func(s *fixture.Refusal) {
 		arrived(s).Host.Offline() // the keeper
-		s.No(s.Lead, s.Request(-1, 1)).May(s.Lead, s.Request(-6, 1)).Do(s.Lead, bookings.MarkLeft{Booking: s.BookingInner, On: s.Today() - 1}).Again()
+		s.No(s.Lead, s.Request(-1, 1)).May(s.Lead, s.Request(-6, 1)).Do(s.Lead, bookings.MarkLeft{Booking: s.BookingID, On: s.Today() - 1}).Again()
 	},
 }
 
 var bookingRefusals = fixture.Refusals{
 	"suspended or its host has left": func(s *fixture.Refusal) {
 		b := accepted(s)
-		s.Do(s.Founder, bookings.MoveRoom{Room: s.RoomInner, To: core.RoomSuspended})
+		s.Do(s.Founder, bookings.MoveRoom{Room: s.RoomID, To: core.RoomSuspended})
 		s.Command = command.WayIn(s.No(s.Lead, bookings.ConfirmBooking{Booking: b}).Err).Do
 		anotherRoom(s)
 	},
 	"undo the arrival, then try again": func(s *fixture.Refusal) {
-		way(arrived(s).No(s.Lead, arrivals.CloseArrival{Arrival: s.ArrivalInner, Reason: core.ReasonArrivalCancelled})).Again()
+		way(arrived(s).No(s.Lead, arrivals.CloseArrival{Arrival: s.ArrivalID, Reason: core.ReasonArrivalCancelled})).Again()
 	},
 	"Only the host, or a lead": func(s *fixture.Refusal) {
 		s.No(s.Lead, bookings.AcceptBooking{Booking: s.Requested()}).By(s.Host, s.HostsLead())
@@ -205,7 +207,7 @@ var bookingRefusals = fixture.Refusals{
 		s.No(s.Host, bookings.ConfirmBooking{Booking: accepted(s)}).By(s.Lead, s.Founder)
 	},
 	"Only the host, the guest’s lead": func(s *fixture.Refusal) {
-		s.No(s.Driver, bookings.CancelBooking{Booking: s.BookingInner}).By(s.Lead, s.Host)
+		s.No(s.Driver, bookings.CancelBooking{Booking: s.BookingID}).By(s.Lead, s.Host)
 	},
 	"request has expired. The guest’s lead can": func(s *fixture.Refusal) {
 		b := s.Requested()
@@ -219,10 +221,10 @@ var bookingRefusals = fixture.Refusals{
 		s.May(s.Host, bookings.AcceptBooking{Booking: again})
 	},
 	"Send the request first": func(s *fixture.Refusal) {
-		b := s.Lead.Do(bookings.DraftBooking{Room: s.RoomInner, Arrivals: []core.ID{s.Other}, Dates: s.Stay(5, 7)}).Began[0]
+		b := s.Lead.Do(bookings.DraftBooking{Room: s.RoomID, Arrivals: []core.ID{s.OtherArrival}, Dates: s.Stay(5, 7)}).Began[0]
 		way(s.No(s.Lead, bookings.ConfirmBooking{Booking: b}))
 	},
-	"Cancel the booking instead":   func(s *fixture.Refusal) { way(s.No(s.Lead, bookings.WithdrawBooking{Booking: s.BookingInner})) },
+	"Cancel the booking instead":   func(s *fixture.Refusal) { way(s.No(s.Lead, bookings.WithdrawBooking{Booking: s.BookingID})) },
 	"Withdraw the request instead": func(s *fixture.Refusal) { way(s.No(s.Lead, bookings.CancelBooking{Booking: s.Requested()})) },
 	"Decline the request instead":  func(s *fixture.Refusal) { way(s.No(s.Host, bookings.CancelBooking{Booking: s.Requested()})) },
 	"The host needs to answer first": func(s *fixture.Refusal) {
@@ -245,7 +247,7 @@ var bookingRefusals = fixture.Refusals{
 		s.Again()
 	},
 	"“Cancelled”. If that was a mistake, reinstate it": func(s *fixture.Refusal) {
-		way(s.Do(s.Lead, bookings.CancelBooking{Booking: s.BookingInner}).No(s.Lead, bookings.ConfirmBooking{Booking: s.BookingInner}))
+		way(s.Do(s.Lead, bookings.CancelBooking{Booking: s.BookingID}).No(s.Lead, bookings.ConfirmBooking{Booking: s.BookingID}))
 	},
 	"The nights will be held when": func(s *fixture.Refusal) {
 		laptop, yes := s.Host.Second(), bookings.AcceptBooking{Booking: s.Requested()}
@@ -257,7 +259,7 @@ var bookingRefusals = fixture.Refusals{
 		laptop.Offline()
 		consent := laptop.Do(bookings.AcceptBooking{Booking: b}).Refs[0]
 		s.Later()
-		s.Host.Write(core.Draft{Subject: s.RoomInner, Fact: &core.KeeperAccepted{Booking: b, By: s.Host.Person, Consent: consent, Deadline: s.Instant() + 3600, Dates: s.Stay(5, 7)}})
+		s.Host.Write(core.Draft{Subject: s.RoomID, Fact: &core.KeeperAccepted{Booking: b, By: s.Host.Person, Consent: consent, Deadline: s.Instant() + 3600, Dates: s.Stay(5, 7)}})
 		s.No(s.Host, bookings.AcceptBooking{Booking: b})
 		laptop.Online()
 		holds(s, s.Booking(b).State == core.StateAccepted)
@@ -266,24 +268,24 @@ var bookingRefusals = fixture.Refusals{
 		s.Lead.Offline()
 		b := s.Requested()
 		s.Later()
-		s.Host.Write(core.Draft{Subject: s.RoomInner, Fact: &core.KeeperAccepted{Booking: b, By: s.Host.Person, Deadline: s.Instant() + 3600, Dates: s.Stay(5, 7)}})
-		s.No(s.Host, rooms.OpenDates{Room: s.RoomInner, Ranges: []core.Range{s.Stay(5, 7)}}).Lead.Online()
+		s.Host.Write(core.Draft{Subject: s.RoomID, Fact: &core.KeeperAccepted{Booking: b, By: s.Host.Person, Deadline: s.Instant() + 3600, Dates: s.Stay(5, 7)}})
+		s.No(s.Host, rooms.OpenDates{Room: s.RoomID, Ranges: []core.Range{s.Stay(5, 7)}}).Lead.Online()
 		holds(s, s.Booking(b).State == core.StateAccepted)
 	},
 	"Install the latest version": func(s *fixture.Refusal) {
 		b := s.Requested()
-		s.Room(s.RoomInner).NeedsNewer = true // until the room is folded by a version that reads all of it
-		s.No(s.Host, bookings.AcceptBooking{Booking: b}).Do(s.Host, rooms.ReconfirmRoom{Room: s.RoomInner}).Again()
+		s.Room(s.RoomID).NeedsNewer = true // until the room is folded by a version that reads all of it
+		s.No(s.Host, bookings.AcceptBooking{Booking: b}).Do(s.Host, rooms.ReconfirmRoom{Room: s.RoomID}).Again()
 	},
 	"their arrival there has not been recorded": func(s *fixture.Refusal) {
 		s.AdvanceTo(s.Dates.From + 2)
 		nights := core.Range{From: s.Dates.From + 3, To: s.Dates.To}
-		next := s.Lead.Do(bookings.RequestBooking{Room: s.Founder.Room(), Arrivals: s.Booking(s.BookingInner).Guests(), Dates: nights, Instead: s.BookingInner}).Began[0]
+		next := s.Lead.Do(bookings.RequestBooking{Room: s.Founder.Room(), Arrivals: s.Booking(s.BookingID).Guests(), Dates: nights, Instead: s.BookingID}).Began[0]
 		s.Do(s.Founder, bookings.AcceptBooking{Booking: next})
 		way(s.No(s.Lead, bookings.ConfirmBooking{Booking: next})).Again()
 	},
 	"Cancel one of the bookings": func(s *fixture.Refusal) {
-		second := s.Lead.Request(s.Founder.Room(), s.Other, s.Stay(5, 7))
+		second := s.Lead.Request(s.Founder.Room(), s.OtherArrival, s.Stay(5, 7))
 		first := accepted(s)
 		s.Do(s.Founder, bookings.AcceptBooking{Booking: second}).Do(s.Lead, bookings.ConfirmBooking{Booking: first})
 		s.No(s.Lead, bookings.ConfirmBooking{Booking: second}).May(s.Lead, bookings.CancelBooking{Booking: second}).Do(s.Lead, bookings.CancelBooking{Booking: first}).Again()
@@ -292,50 +294,50 @@ var bookingRefusals = fixture.Refusals{
 		b := accepted(s)
 		s.No(s.Host, bookings.ReleaseBooking{Booking: b}).May(s.Host, bookings.CancelBooking{Booking: b})
 	},
-	"the date they leave": func(s *fixture.Refusal) { way(arrived(s).No(s.Lead, bookings.CancelBooking{Booking: s.BookingInner})) },
+	"the date they leave": func(s *fixture.Refusal) { way(arrived(s).No(s.Lead, bookings.CancelBooking{Booking: s.BookingID})) },
 	"Record their arrival first": func(s *fixture.Refusal) {
 		s.AdvanceTo(s.Dates.From + 2)
-		way(s.No(s.Lead, bookings.MarkLeft{Booking: s.BookingInner})).Again()
+		way(s.No(s.Lead, bookings.MarkLeft{Booking: s.BookingID})).Again()
 	},
-	"recorded. Cancel the booking": func(s *fixture.Refusal) { way(s.No(s.Lead, bookings.MarkLeft{Booking: s.BookingInner})) },
+	"recorded. Cancel the booking": func(s *fixture.Refusal) { way(s.No(s.Lead, bookings.MarkLeft{Booking: s.BookingID})) },
 	"Confirm the booking first":    func(s *fixture.Refusal) { way(s.No(s.Lead, bookings.MarkArrived{Booking: accepted(s)})).Again() },
 	"Wait until the first night": func(s *fixture.Refusal) {
-		s.No(s.Lead, bookings.MarkNoShow{Booking: s.BookingInner}).May(s.Lead, bookings.CancelBooking{Booking: s.BookingInner}).AdvanceTo(s.Dates.From)
+		s.No(s.Lead, bookings.MarkNoShow{Booking: s.BookingID}).May(s.Lead, bookings.CancelBooking{Booking: s.BookingID}).AdvanceTo(s.Dates.From)
 		s.Again()
 	},
 	"Wait for them to accept": func(s *fixture.Refusal) {
-		to := s.Lead.Do(bookings.RequestBooking{Room: s.Founder.Room(), Arrivals: []core.ID{s.ArrivalInner}, Dates: s.Dates, Instead: s.BookingInner}).Began[0]
-		s.No(s.Lead, bookings.MoveBooking{Booking: s.BookingInner, To: to}).Do(s.Founder, bookings.AcceptBooking{Booking: to}).Again()
+		to := s.Lead.Do(bookings.RequestBooking{Room: s.Founder.Room(), Arrivals: []core.ID{s.ArrivalID}, Dates: s.Dates, Instead: s.BookingID}).Began[0]
+		s.No(s.Lead, bookings.MoveBooking{Booking: s.BookingID, To: to}).Do(s.Founder, bookings.AcceptBooking{Booking: to}).Again()
 	},
 	"Answer or withdraw": func(s *fixture.Refusal) {
-		c := bookings.ProposeChange{Booking: s.BookingInner, Week: 9000}
-		s.Do(s.Lead, c).No(s.Lead, c).Do(s.Lead, bookings.AnswerChange{Booking: s.BookingInner}).Again()
+		c := bookings.ProposeChange{Booking: s.BookingID, Week: 9000}
+		s.Do(s.Lead, c).No(s.Lead, c).Do(s.Lead, bookings.AnswerChange{Booking: s.BookingID}).Again()
 	},
 	"a change that you proposed": func(s *fixture.Refusal) {
-		s.Do(s.Lead, bookings.ProposeChange{Booking: s.BookingInner, Week: 9000})
-		s.No(s.Lead, bookings.AnswerChange{Booking: s.BookingInner, Agree: true}).May(s.Lead, bookings.AnswerChange{Booking: s.BookingInner}).By(s.Host)
+		s.Do(s.Lead, bookings.ProposeChange{Booking: s.BookingID, Week: 9000})
+		s.No(s.Lead, bookings.AnswerChange{Booking: s.BookingID, Agree: true}).May(s.Lead, bookings.AnswerChange{Booking: s.BookingID}).By(s.Host)
 	},
 	"would leave them with no nights": func(s *fixture.Refusal) {
-		arrived(s).Do(s.Lead, bookings.ProposeChange{Booking: s.BookingInner, Dates: s.Stay(-5, 5)})
-		s.Do(s.Lead, bookings.CorrectBooking{Booking: s.BookingInner, Dates: core.Range{From: s.Today()}})
-		s.No(s.Host, bookings.AnswerChange{Booking: s.BookingInner, Agree: true}).May(s.Host, bookings.AnswerChange{Booking: s.BookingInner})
+		arrived(s).Do(s.Lead, bookings.ProposeChange{Booking: s.BookingID, Dates: s.Stay(-5, 5)})
+		s.Do(s.Lead, bookings.CorrectBooking{Booking: s.BookingID, Dates: core.Range{From: s.Today()}})
+		s.No(s.Host, bookings.AnswerChange{Booking: s.BookingID, Agree: true}).May(s.Host, bookings.AnswerChange{Booking: s.BookingID})
 	},
 	"can change the leaving date": func(s *fixture.Refusal) {
-		arrived(s).No(s.Lead, bookings.ProposeChange{Booking: s.BookingInner, Dates: s.Stay(0, 30)}).May(s.Lead, bookings.ProposeChange{Booking: s.BookingInner, Dates: s.Stay(-5, 35)})
+		arrived(s).No(s.Lead, bookings.ProposeChange{Booking: s.BookingID, Dates: s.Stay(0, 30)}).May(s.Lead, bookings.ProposeChange{Booking: s.BookingID, Dates: s.Stay(-5, 35)})
 	},
 	"record their departure instead": func(s *fixture.Refusal) {
-		way(arrived(s).No(s.Lead, bookings.ProposeChange{Booking: s.BookingInner, Dates: s.Stay(-5, 2)}))
+		way(arrived(s).No(s.Lead, bookings.ProposeChange{Booking: s.BookingID, Dates: s.Stay(-5, 2)}))
 	},
 	"the listing to £115.00": func(s *fixture.Refusal) {
-		s.No(s.Lead, bookings.ProposeChange{Booking: s.BookingInner, Week: 11500}).Do(s.Host, rooms.PriceRoom{Room: s.RoomInner, Week: 11500}).Again()
+		s.No(s.Lead, bookings.ProposeChange{Booking: s.BookingID, Week: 11500}).Do(s.Host, rooms.PriceRoom{Room: s.RoomID, Week: 11500}).Again()
 	},
 	"how long details are kept": func(s *fixture.Refusal) {
 		c := amend.SetRetention{Org: "RA2", Days: 90}
 		s.No(s.Host, c).May(s.Founder, c)
 	},
-	"nothing to mark as a mistake": func(s *fixture.Refusal) { s.No(s.Host, bookings.MisfileRightToRent{Booking: s.BookingInner}).Final() },
+	"nothing to mark as a mistake": func(s *fixture.Refusal) { s.No(s.Host, bookings.MisfileRightToRent{Booking: s.BookingID}).Final() },
 	"already has 20 recorded checks": func(s *fixture.Refusal) {
-		c := bookings.RecordRightToRent{Booking: s.BookingInner}
+		c := bookings.RecordRightToRent{Booking: s.BookingID}
 		s.AdvanceTo(s.Dates.From)
 		for range 20 {
 			s.Do(s.Host, c)

@@ -8,6 +8,7 @@ import (
 	"settle.example/settle/marketplace/imports"
 	"settle.example/settle/marketplace/markettest/fixture"
 	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/pack"
 	"settle.example/settle/marketplace/volunteers"
 )
 
@@ -21,11 +22,11 @@ func joins(s *fixture.Refusal, invitation core.Ref) core.DeviceID {
 
 var systemRefusals = fixture.Refusals{
 	"can change this. Ask them": func(s *fixture.Refusal) {
-		s.No(s.Host, command.SetWords{Org: "RA2", Topic: "shops", Text: "Market on Friday."}).By(s.Founder)
+		s.No(s.Host, pack.SetWords{Org: "RA2", Topic: "shops", Text: "Market on Friday."}).By(s.Founder)
 	},
 	"can set the rent cap": func(s *fixture.Refusal) { s.No(s.Lead, capOf(s, 80)).By(s.Founder) },
 	"names a host or a home": func(s *fixture.Refusal) {
-		policy, row := capOf(s, 90), imports.ImportRoom{Facts: s.Room(s.RoomInner).Facts, Week: 200_00, InHome: true}
+		policy, row := capOf(s, 90), imports.ImportRoom{Facts: s.Room(s.RoomID).Facts, Week: 200_00, InHome: true}
 		policy.HomesOnly, row.Facts.Supply, row.Facts.Import = true, core.SupplyTrust, [16]byte{7}
 		s.Do(s.Founder, policy).No(s.Founder, row)
 		row.InHome = false
@@ -33,21 +34,21 @@ var systemRefusals = fixture.Refusals{
 	},
 	"is in the past. Choose": func(s *fixture.Refusal) { c := capOf(s, 80); c.From--; s.No(s.Founder, c).May(s.Founder, capOf(s, 80)) },
 	"by the person themselves": func(s *fixture.Refusal) {
-		s.Do(s.Lead, bookings.CancelBooking{Booking: s.BookingInner}).No(s.Lead, amend.ErasePerson{Person: s.Host.Person}).By(s.Host, s.Founder)
+		s.Do(s.Lead, bookings.CancelBooking{Booking: s.BookingID}).No(s.Lead, amend.ErasePerson{Person: s.Host.Person}).By(s.Host, s.Founder)
 	},
 	"needs the address": func(s *fixture.Refusal) {
-		s.No(s.Host, amend.ErasePerson{}).Do(s.Host, bookings.CancelBooking{Booking: s.BookingInner}).Again()
+		s.No(s.Host, amend.ErasePerson{}).Do(s.Host, bookings.CancelBooking{Booking: s.BookingID}).Again()
 	},
 	"finance needs them": func(s *fixture.Refusal) {
-		s.Do(s.Host, bookings.CancelBooking{Booking: s.BookingInner}).No(s.Host, eraseWhileOwed{core.NewDate(2037, 3, 1)}).May(s.Host, eraseWhileOwed{})
+		s.Do(s.Host, bookings.CancelBooking{Booking: s.BookingID}).No(s.Host, eraseWhileOwed{core.NewDate(2037, 3, 1)}).May(s.Host, eraseWhileOwed{})
 	},
 	"is expecting help": func(s *fixture.Refusal) {
-		s.No(s.Driver, amend.ErasePerson{}).Do(s.Driver, volunteers.TakeBackPairing{Pairing: s.PairingInner}).Again()
+		s.No(s.Driver, amend.ErasePerson{}).Do(s.Driver, volunteers.TakeBackPairing{Pairing: s.PairingID}).Again()
 	},
 	"for the whole system": func(s *fixture.Refusal) {
-		s.No(s.Founder, amend.EraseSubject{Subject: s.System().ID}).May(s.Founder, amend.EraseSubject{Subject: s.Other})
+		s.No(s.Founder, amend.EraseSubject{Subject: s.System().ID}).May(s.Founder, amend.EraseSubject{Subject: s.OtherArrival})
 	},
-	"Someone else entered": func(s *fixture.Refusal) { s.No(s.Host, amend.EraseSubject{Subject: s.Other}).By(s.Founder) },
+	"Someone else entered": func(s *fixture.Refusal) { s.No(s.Host, amend.EraseSubject{Subject: s.OtherArrival}).By(s.Founder) },
 	"can add or change organisations": func(s *fixture.Refusal) {
 		s.No(s.Lead, members.RecordOrganisation{Code: "RTK", Name: "Ashford", Type: core.OrgTrust}).By(s.Founder)
 	},

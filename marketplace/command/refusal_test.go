@@ -43,7 +43,7 @@ func TestNoRefusalLeadsNowhere(t *testing.T) {
 	for words, play := range cases {
 		t.Run(words, func(t *testing.T) {
 			p := fixture.NewPlanned(t)
-			s := &fixture.Refusal{Planned: p, T: t, RoomInner: p.RoomIDs()[0], OfferInner: p.OfferIDs()[0], Other: p.Lead.Arrival()}
+			s := &fixture.Refusal{Planned: p, T: t, RoomID: p.RoomIDs()[0], OfferID: p.OfferIDs()[0], OtherArrival: p.Lead.Arrival()}
 			play(s)
 			met = append(met, s.Err.Message)
 			expect.Contains(t, s.Err.Message, words)

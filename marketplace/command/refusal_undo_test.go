@@ -9,47 +9,47 @@ import (
 
 var undoRefusals = fixture.Refusals{
 	"already been reinstated": func(s *fixture.Refusal) {
-		reinstate := bookings.CorrectBooking{Booking: s.BookingInner, Reinstate: true}
-		s.Do(s.Lead, bookings.CancelBooking{Booking: s.BookingInner}).Do(s.Lead, reinstate).No(s.Lead, reinstate).Final()
+		reinstate := bookings.CorrectBooking{Booking: s.BookingID, Reinstate: true}
+		s.Do(s.Lead, bookings.CancelBooking{Booking: s.BookingID}).Do(s.Lead, reinstate).No(s.Lead, reinstate).Final()
 	},
 	"without --agreed": func(s *fixture.Refusal) {
 		s.StayFor(10)
-		s.No(s.Lead, bookings.CorrectBooking{Booking: s.BookingInner, Mistake: true, Agreed: true}).
-			May(s.Lead, bookings.CorrectBooking{Booking: s.BookingInner, Mistake: true})
+		s.No(s.Lead, bookings.CorrectBooking{Booking: s.BookingID, Mistake: true, Agreed: true}).
+			May(s.Lead, bookings.CorrectBooking{Booking: s.BookingID, Mistake: true})
 	},
 	"now blocked or booked for someone else": func(s *fixture.Refusal) {
-		s.StayFor(10).Then(s.Lead, bookings.MarkLeft{Booking: s.BookingInner})
-		next := s.Lead.Booked(s.Host, s.RoomInner, s.Other, s.Stay(5, 7))
-		s.No(s.Lead, bookings.UndoDeparture{Booking: s.BookingInner}).Do(s.Lead, bookings.CancelBooking{Booking: next}).Again()
+		s.StayFor(10).Then(s.Lead, bookings.MarkLeft{Booking: s.BookingID})
+		next := s.Lead.Booked(s.Host, s.RoomID, s.OtherArrival, s.Stay(5, 7))
+		s.No(s.Lead, bookings.UndoDeparture{Booking: s.BookingID}).Do(s.Lead, bookings.CancelBooking{Booking: next}).Again()
 	},
 	"Another guest may still need this room": func(s *fixture.Refusal) {
-		s.StayFor(10).Then(s.Lead, bookings.MarkLeft{Booking: s.BookingInner})
+		s.StayFor(10).Then(s.Lead, bookings.MarkLeft{Booking: s.BookingID})
 		s.Host.Offline()
-		s.Then(s.Lead, bookings.UndoDeparture{Booking: s.BookingInner})
-		request := bookings.RequestBooking{Room: s.RoomInner, Arrivals: []core.ID{s.Other}, Dates: s.Stay(5, 7)}
-		s.No(s.Lead, request).Do(s.Lead, bookings.MarkLeft{Booking: s.BookingInner}).Again()
+		s.Then(s.Lead, bookings.UndoDeparture{Booking: s.BookingID})
+		request := bookings.RequestBooking{Room: s.RoomID, Arrivals: []core.ID{s.OtherArrival}, Dates: s.Stay(5, 7)}
+		s.No(s.Lead, request).Do(s.Lead, bookings.MarkLeft{Booking: s.BookingID}).Again()
 	},
 	"Only the guest’s lead can undo this": func(s *fixture.Refusal) {
-		s.StayFor(10).Then(s.Lead, bookings.MarkLeft{Booking: s.BookingInner})
-		s.No(s.Host, bookings.UndoDeparture{Booking: s.BookingInner}).By(s.Lead)
+		s.StayFor(10).Then(s.Lead, bookings.MarkLeft{Booking: s.BookingID})
+		s.No(s.Host, bookings.UndoDeparture{Booking: s.BookingID}).By(s.Lead)
 	},
 	"Cancel or shorten that booking first": func(s *fixture.Refusal) {
-		s.StayFor(10).Then(s.Lead, bookings.MarkLeft{Booking: s.BookingInner})
+		s.StayFor(10).Then(s.Lead, bookings.MarkLeft{Booking: s.BookingID})
 		home := s.Host.Home()
-		next := s.Lead.Booked(s.Host, s.Host.Room(func(c *rooms.ListRoom) { c.Facts.Home = home }), s.ArrivalInner, s.Stay(5, 7))
-		s.No(s.Lead, bookings.UndoDeparture{Booking: s.BookingInner}).Do(s.Lead, bookings.CancelBooking{Booking: next}).Again()
+		next := s.Lead.Booked(s.Host, s.Host.Room(func(c *rooms.ListRoom) { c.Facts.Home = home }), s.ArrivalID, s.Stay(5, 7))
+		s.No(s.Lead, bookings.UndoDeparture{Booking: s.BookingID}).Do(s.Lead, bookings.CancelBooking{Booking: next}).Again()
 	},
 	"the room was not booked for it": func(s *fixture.Refusal) {
-		stay := s.Lead.Do(bookings.NoteStay{Room: s.RoomInner, Arrivals: []core.ID{s.Other}, Nights: s.Stay(-5, 3)}).Began[0]
+		stay := s.Lead.Do(bookings.NoteStay{Room: s.RoomID, Arrivals: []core.ID{s.OtherArrival}, Nights: s.Stay(-5, 3)}).Began[0]
 		s.No(s.Lead, bookings.UndoDeparture{Booking: stay}).May(s.Lead, bookings.MarkLeft{Booking: stay, On: s.Today()})
 	},
 	"put them back on the booking": func(s *fixture.Refusal) {
 		stay, _ := share(s)
-		way(s.Do(s.Lead, bookings.RemoveGuest{Booking: stay, Arrival: s.Other}).No(s.Lead, bookings.UndoDeparture{Booking: stay}))
+		way(s.Do(s.Lead, bookings.RemoveGuest{Booking: stay, Arrival: s.OtherArrival}).No(s.Lead, bookings.UndoDeparture{Booking: stay}))
 	},
-	"nothing to undo because the guest’s arrival": func(s *fixture.Refusal) { s.No(s.Lead, bookings.UndoArrival{Booking: s.BookingInner}).Final() },
+	"nothing to undo because the guest’s arrival": func(s *fixture.Refusal) { s.No(s.Lead, bookings.UndoArrival{Booking: s.BookingID}).Final() },
 	"Undo the departure first": func(s *fixture.Refusal) {
-		s.StayFor(10).Then(s.Lead, bookings.MarkLeft{Booking: s.BookingInner})
-		way(s.No(s.Lead, bookings.UndoArrival{Booking: s.BookingInner})).Again()
+		s.StayFor(10).Then(s.Lead, bookings.MarkLeft{Booking: s.BookingID})
+		way(s.No(s.Lead, bookings.UndoArrival{Booking: s.BookingID})).Again()
 	},
 }

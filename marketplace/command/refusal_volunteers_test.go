@@ -18,7 +18,7 @@ var volunteerRefusals = fixture.Refusals{
 		tour := guide.Do(volunteers.MakeOffer{Facts: core.OfferFacts{Kind: core.OfferTour, Capacity: 1}}).Began[0]
 		ask := volunteers.AskVolunteer{Offer: tour, Arrival: s.Lead.Arrival(), At: core.InstantOf(s.Now().AddDate(0, 0, 60))}
 		s.Do(guide, volunteers.AnswerPairing{Pairing: s.Lead.Do(ask).Began[0], Accept: true})
-		ask.Arrival = s.Other
+		ask.Arrival = s.OtherArrival
 		s.No(s.Lead, ask)
 		ask.At = core.InstantOf(s.Now().AddDate(0, 0, 61))
 		s.May(s.Lead, ask)
@@ -37,8 +37,8 @@ var volunteerRefusals = fixture.Refusals{
 	},
 	"already accepted this request": func(s *fixture.Refusal) {
 		second := s.Host.Offer()
-		need := match.Need{Arrival: s.Other, Kind: core.OfferPickup}
-		late := s.Lead.Do(match.AskInTurn{Requests: []match.Request{{Need: need, Offers: []core.ID{s.OfferInner, second}}}}).Began[1]
+		need := match.Need{Arrival: s.OtherArrival, Kind: core.OfferPickup}
+		late := s.Lead.Do(match.AskInTurn{Requests: []match.Request{{Need: need, Offers: []core.ID{s.OfferID, second}}}}).Began[1]
 		s.AdvanceTo(s.Today() + 7)
 		s.Lead.TakeTurns()
 		s.Do(s.Host, volunteers.AcceptPairing{Pairing: s.Offer(second).Pairings[0].ID}).No(s.Driver, volunteers.AcceptPairing{Pairing: late}).Final()
@@ -47,17 +47,17 @@ var volunteerRefusals = fixture.Refusals{
 		guest := s.Lead.Arrival(func(c *arrivals.RecordArrival) { c.Facts.At = core.LandingOn(s.Dates.From) })
 		evening := s.Arrival(guest).Facts
 		evening.At += 8 * 3600
-		s.No(s.Lead, volunteers.AskVolunteer{Offer: s.OfferInner, Arrival: guest}).Do(s.Lead, arrivals.ChangeArrival{Arrival: guest, Facts: evening}).Again()
+		s.No(s.Lead, volunteers.AskVolunteer{Offer: s.OfferID, Arrival: guest}).Do(s.Lead, arrivals.ChangeArrival{Arrival: guest, Facts: evening}).Again()
 	},
 	"someone else at about": func(s *fixture.Refusal) {
 		s.Offers(func(f *core.OfferFacts) { f.Airports, f.Capacity = nil, 4 })
-		gatwick := s.Lead.Ask(s.OfferInner, s.Lead.Arrival(func(c *arrivals.RecordArrival) { c.Facts.Airport = "LGW" }))
+		gatwick := s.Lead.Ask(s.OfferID, s.Lead.Arrival(func(c *arrivals.RecordArrival) { c.Facts.Airport = "LGW" }))
 		s.Do(s.Driver, yes(s)).No(s.Driver, volunteers.AcceptPairing{Pairing: gatwick}).May(s.Driver, volunteers.AnswerPairing{Pairing: gatwick})
 	},
 	"The new time clashes": func(s *fixture.Refusal) {
 		s.Offers(func(f *core.OfferFacts) { f.Airports, f.Capacity = nil, 4 })
 		guest := s.Lead.Arrival()
-		pickup, moved := s.Lead.Ask(s.OfferInner, guest), s.Arrival(guest).Facts
+		pickup, moved := s.Lead.Ask(s.OfferID, guest), s.Arrival(guest).Facts
 		moved.Airport = "LGW"
 		s.Do(s.Driver, yes(s)).Do(s.Driver, volunteers.AcceptPairing{Pairing: pickup}).Do(s.Lead, arrivals.ChangeArrival{Arrival: guest, Facts: moved})
 		s.No(s.Driver, volunteers.StillGo{Pairing: pickup, Lands: moved.At, Airport: "LGW"}).May(s.Driver, volunteers.StopHelping{Pairing: pickup})
@@ -71,7 +71,7 @@ var volunteerRefusals = fixture.Refusals{
 		asBuddy(s)
 		guest := s.Founder.Arrival()
 		s.Founder.Booked(s.Founder, s.Founder.Room(), guest, s.Stay(35, 28))
-		pairing := s.Founder.Ask(s.OfferInner, guest)
+		pairing := s.Founder.Ask(s.OfferID, guest)
 		s.Do(s.Driver, volunteers.AcceptPairing{Pairing: pairing}).No(s.Driver, volunteers.NoteWishToMove{Pairing: pairing}).Join("Mair Jones", "RA2", core.RoleLead)
 		s.Again()
 	},

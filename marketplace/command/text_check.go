@@ -28,8 +28,8 @@ func Tidy(field, s string, maxLen int) (string, error) {
 	return s, nil
 }
 
-// Needed is [Tidy] for a field that must not be empty.
-func Needed(field, s string, maxLen int) (string, error) {
+// TidyRequired is [Tidy] for a field that must not be empty.
+func TidyRequired(field, s string, maxLen int) (string, error) {
 	s, err := Tidy(field, s, maxLen)
 	if err == nil && s == "" {
 		return "", core.Errorf(core.Invalid, "Enter the %s.", core.FieldWords(field)).On(field)
@@ -42,7 +42,7 @@ func CheckNumbers(field, text, saved string) error {
 	for _, number := range written.MistypedNumbers(text) {
 		if !slices.Contains(written.MistypedNumbers(saved), number) {
 			return core.Errorf(core.Invalid, "Check the phone number “%s”. Enter 11 digits, like 07700 900123. "+
-				"For another country, start with its code, like +234.", core.Clip(number)).On(field)
+				"For another country, start with its code, like +234.", core.Excerpt(number)).On(field)
 		}
 	}
 	return nil

@@ -1,7 +1,6 @@
 package command
 
 import (
-	"slices"
 	"time"
 
 	"settle.example/settle/marketplace/core"
@@ -54,39 +53,4 @@ type View interface {
 	Messages(arrival core.ID) ([]*core.Entry, error)
 	// Index has every other lookup.
 	Index() Index
-}
-
-// Erase drafts erasures of the private parts about a subject that want selects and the actor may erase.
-func Erase(v View, about core.ID, want func(*core.Entry) bool) ([]core.Draft, error) {
-	entries, err := v.Parts(about)
-	if err != nil {
-		return nil, err
-	}
-	return EraseEntries(v, slices.DeleteFunc(entries, func(e *core.Entry) bool { return e.Fact == nil || !want(e) }))
-}
-
-// EraseEntries drafts erasures of those of some entries that the actor may erase. It refuses if there are none.
-func EraseEntries(v View, entries []*core.Entry) ([]core.Draft, error) {
-	sys, actor := v.System(), v.Actor()
-	var refs []core.Ref
-	others := false
-	for _, e := range entries {
-		if outcome, _ := sys.MayErase(actor, e.Ref); outcome != core.Applied {
-			others = others || e.Ref != sys.Founded
-			continue
-		}
-		refs = append(refs, e.Ref)
-	}
-	parts := slices.Collect(slices.Chunk(refs, core.MaxErased))
-	switch {
-	case len(parts) == 0 && others:
-		return nil, core.Errorf(core.NotAllowed, "Someone else entered these details. Ask a coordinator to erase them.")
-	case len(parts) == 0:
-		return nil, core.Errorf(core.NotFound, "There are no details to erase.")
-	}
-	var drafts []core.Draft
-	for _, part := range parts {
-		drafts = append(drafts, core.Draft{Fact: &core.PartsErased{Refs: slices.Clone(part)}})
-	}
-	return drafts, nil
 }

@@ -53,6 +53,3 @@ func WithPast(v View) View {
 	}
 	return v
 }
-
-func (b *BatchView) Unwrap() View { return b.View }
-func (d DryRun) Unwrap() View     { return d.View }

@@ -28,18 +28,18 @@ func WayIn(err error) *Way {
 	return way
 }
 
-// Instead adds to a refusal the first of the ways that passes a dry run. So the advice in a refusal never leads to
+// SuggestInstead adds to a refusal the first of the ways that passes a dry run. So the advice in a refusal never leads to
 // another refusal.
-func Instead(v View, e *core.Error, ways ...Way) *core.Error {
-	if way := WayIn(Offering(v, e, ways...)); way != nil {
+func SuggestInstead(v View, e *core.Error, ways ...Way) *core.Error {
+	if way := WayIn(AttachWay(v, e, ways...)); way != nil {
 		way.Say = cmp.Or(way.Say, way.Label+".")
 		e.Message += " " + way.Say
 	}
 	return e
 }
 
-// Offering is like [Instead], but leaves the message unchanged.
-func Offering(v View, e *core.Error, ways ...Way) *core.Error {
+// AttachWay is like [SuggestInstead], but leaves the message unchanged.
+func AttachWay(v View, e *core.Error, ways ...Way) *core.Error {
 	if _, within := ViewAs[DryRun](v); within {
 		return e // a dry run needs no advice
 	}
@@ -63,3 +63,5 @@ func (w Way) Passes(v View) bool {
 
 // DryRun marks a view in which a command is decided only to see whether it would be accepted.
 type DryRun struct{ View }
+
+func (d DryRun) Unwrap() View { return d.View }

@@ -15,3 +15,10 @@ const (
 	RemoveFolderAccessNow = "Also remove their access to the shared folder now. " +
 		"Their computer may then never lock, and can still show the records that it already has."
 )
+
+// Local settings of the shared folder. Each is empty if it does not apply.
+const (
+	SettingFolder        = "sharing.folder"         // its path
+	SettingFolderProblem = "sharing.folder.problem" // why it is not working and what to do, in whole sentences
+	SettingFolderAsked   = "sharing.folder.asked"   // its name, from an invitation, until it has been chosen here
+)

@@ -65,7 +65,7 @@ func (s *Standing) Summarise() {
 		if !c.Linked.IsZero() {
 			s.Relayed = max(s.Relayed, c.Holds)
 		}
-		byFile = byFile || c.Route == Hand || c.Route == Folder
+		byFile = byFile || c.Route == ByHand || c.Route == ByFolder
 		s.hasNode = s.hasNode || c.AlwaysOn
 	}
 	for i, c := range s.Others {
@@ -77,13 +77,13 @@ func (s *Standing) Summarise() {
 	s.Networked = aboutToConnect || !s.linked.IsZero() && s.linked >= s.News-networkLasts
 	switch {
 	case s.Folder != "":
-		s.Route = Folder
+		s.Route = ByFolder
 	case s.Networked:
-		s.Route = Network
+		s.Route = ByNetwork
 	case s.FolderAsked != "":
-		s.Route = Folder
+		s.Route = ByFolder
 	case byFile || !s.News.IsZero():
-		s.Route = Hand
+		s.Route = ByHand
 	}
 }
 
@@ -95,7 +95,7 @@ func (s Standing) HasUnconfirmed() bool {
 // NeedsFile reports whether someone must carry this computer's changes to another, even if the rest share automatically.
 // It is false for one that has never sent a file here, because someone else passes changes to it.
 func (s Standing) NeedsFile(c Computer) bool {
-	return !c.HasAll && (c.Route == Hand || s.Route == Hand && (c.Route != "" || !c.Heard.IsZero()))
+	return !c.HasAll && (c.Route == ByHand || s.Route == ByHand && (c.Route != "" || !c.Heard.IsZero()))
 }
 
 // CutOff returns the computers that get no changes until they are upgraded.
@@ -111,7 +111,7 @@ func (s Standing) IsBehind() bool {
 // IsPassedOver reports whether work that nobody holds should have arrived, because a colleague wrote to the folder at least
 // a day after it was saved. A colleague who has not opened Settle proves nothing.
 func (s Standing) IsPassedOver(saved core.Instant) bool {
-	return !saved.IsZero() && slices.ContainsFunc(s.Others, func(c Computer) bool { return c.Route == Folder && c.Heard >= saved+day })
+	return !saved.IsZero() && slices.ContainsFunc(s.Others, func(c Computer) bool { return c.Route == ByFolder && c.Heard >= saved+day })
 }
 
 // IsStale reports whether a working day has passed without news from any other computer.

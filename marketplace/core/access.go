@@ -38,11 +38,3 @@ func (*AccessRead) OwnerOrg() string { return "" }
 func (f *AccessRead) Valid(Date) bool { return len(f.Changes) > 0 }
 
 func (*AccessRead) Allows(*System, Actor, Date) bool { return true }
-
-// Actor is the person using a device, according to the membership entries.
-type Actor struct {
-	Device DeviceID
-	Person ID
-	Org    string
-	Roles  Roles
-}

@@ -120,18 +120,18 @@ const (
 	FieldBuddy, FieldBuddyPhone, FieldMentor, FieldMentorPhone Field = 290, 291, 292, 293
 )
 
-// personalField ties one text of [Personal] to the sealed field that stores it.
-type personalField struct {
-	Field Field
-	Name  string // in messages
-	Most  int
-	added bool // older versions drop it when they edit; true of every new field
-	Text  *string
+// PersonalField ties one text of [Personal] to the sealed field that stores it.
+type PersonalField struct {
+	Field  Field
+	Name   string // in messages
+	MaxLen int
+	added  bool // older versions drop it when they edit; true of every new field
+	Text   *string
 }
 
 // Texts lists the fields of p. Sealing, reading and importing use this list.
-func (p *Personal) Texts() []personalField {
-	return []personalField{
+func (p *Personal) Texts() []PersonalField {
+	return []PersonalField{
 		{FieldGivenName, "given name", MaxName, false, &p.Given},
 		{FieldFamilyName, "family name", MaxName, false, &p.Family},
 		{FieldPhone, "telephone number", MaxName, false, &p.Phone},
@@ -174,14 +174,14 @@ func (ColleagueRecorded) Kind() string { return "colleague.recorded" }
 // Version implements [Fact].
 func (ColleagueRecorded) Version() uint { return 1 }
 
-// RouteKey is the key of the route in [ArrivalFacts], as [RecordEdited] lists it.
-const RouteKey = 4
+// RouteFactKey is the key of the route in [ArrivalFacts], as [RecordEdited] lists it.
+const RouteFactKey = 4
 
-var ArrivalShape = recordShape{
+var ArrivalShape = RecordShape{
 	fields: append(personalFields(false), FieldAlias, FieldNeeds, FieldLanguages, FieldRoute),
 	added:  append(personalFields(true), FieldNeeds, FieldLanguages, FieldRoute),
 	facts: map[uint]string{
-		1: "organisation", 2: "site", 3: "staff group", RouteKey: "route", 5: "landing", 6: "airport", 7: "nights", 8: "needs", 9: "budget", 10: "languages",
+		1: "organisation", 2: "site", 3: "staff group", RouteFactKey: "route", 5: "landing", 6: "airport", 7: "nights", 8: "needs", 9: "budget", 10: "languages",
 	},
 }
 
@@ -285,7 +285,7 @@ func recordArrival(sys *System, a **Arrival, e *Entry, actor Actor, fact *Arriva
 	switch {
 	case e.Subject != SubjectOf(e.Ref) || *a != nil:
 		return Void, "born_already"
-	case !fact.Facts.Valid():
+	case !fact.Facts.valid():
 		return Void, "invalid"
 	case !sys.ActsFor(actor, fact.Facts.Org, e.Date()):
 		return Void, "not_allowed"
@@ -299,7 +299,7 @@ func recordArrival(sys *System, a **Arrival, e *Entry, actor Actor, fact *Arriva
 // everything. The import key never changes.
 func (a *Arrival) change(sys *System, e *Entry, actor Actor, next *ArrivalFacts, m *merger) (Outcome, string) {
 	switch {
-	case !next.Valid():
+	case !next.valid():
 		return Void, "invalid"
 	case !sys.ActsFor(actor, next.Org, e.Date()):
 		return Void, "not_allowed"
@@ -335,7 +335,7 @@ func (f *ArrivalFacts) Clone() ArrivalFacts {
 	return c
 }
 
-func (f *ArrivalFacts) Valid() bool {
+func (f *ArrivalFacts) valid() bool {
 	return ValidOrgCode(f.Org) && f.At.Valid() && f.Group != "" && len(f.Group) <= MaxShortCode && len(f.Site) <= MaxShortCode &&
 		len(f.Airport) <= MaxShortCode && f.Nights >= 0 && f.Nights <= MaxNights && f.Budget >= 0 && f.Budget <= MaxWeek &&
 		ValidLanguages(f.Languages)
@@ -381,10 +381,10 @@ func (ArrivalStep) Version() uint { return 1 }
 // GapSteps maps each kind of gap to the step that closes it.
 var GapSteps = map[GapKind]string{GapBed: "bed_booked", GapPickup: "pickup_arranged", GapAstray: "bed_dates"}
 
-// TaxiFor starts the step that says which landing some transport was arranged for.
-const TaxiFor = "pickup_for "
+// TaxiForKey starts the step that says which landing some transport was arranged for.
+const TaxiForKey = "pickup_for "
 
-// LandingKey identifies the time and airport of the landing, in a step that starts with [TaxiFor].
+// LandingKey identifies the time and airport of the landing, in a step that starts with [TaxiForKey].
 func (f *ArrivalFacts) LandingKey() string { return fmt.Sprint(int64(f.At), " ", f.Airport) }
 
 const maxArrangements = 32
@@ -416,7 +416,7 @@ func (a *Arrival) takeStep(e *Entry, fact *ArrivalStep) (Outcome, string) {
 			a.noteBed(fact.Days, e.Ref)
 		}
 	}
-	if landing, ok := strings.CutPrefix(fact.Step, TaxiFor); ok && landing != a.Facts.LandingKey() {
+	if landing, ok := strings.CutPrefix(fact.Step, TaxiForKey); ok && landing != a.Facts.LandingKey() {
 		a.TaxiSince = 0 // its author had not heard of a change
 	}
 	return Applied, ""
@@ -457,11 +457,11 @@ func withoutRetracted(sys *System, entries []*Entry) []*Entry {
 	}
 	return slices.DeleteFunc(slices.Clone(entries), func(e *Entry) bool {
 		_, retraction := e.Fact.(*JourneyRetracted)
-		return gone[e.Ref] && (retraction || OfJourney(e))
+		return gone[e.Ref] && (retraction || IsJourneyEntry(e))
 	})
 }
 
-func OfJourney(e *Entry) bool {
+func IsJourneyEntry(e *Entry) bool {
 	_, ok := e.Fact.(JourneyFact)
 	return ok
 }

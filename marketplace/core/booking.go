@@ -45,16 +45,16 @@ type Booking struct {
 	Late    []LateNights  // nights that were recorded after they had passed
 	known   Range         // the stay as recorded so far
 
-	Brief  Briefing
-	ending Ref  // the entry that ended it
-	Waits  bool // the keeper's acceptance holds nights but depends on missing entries
+	Brief           Briefing
+	ending          Ref  // the entry that ended it
+	AcceptanceWaits bool // the keeper's acceptance holds nights but depends on missing entries
 
 	claimedAt  Instant      // of Claim
 	notChanged PendingDates // the last change, if its nights were taken
 
 	GuestsLeft    []GuestLeft // who has been taken off a shared booking; see Guests
 	GuestsChanged Step        // the last change to that
-	Fit           roomFit     // the listing when a lead last chose it
+	Fit           RoomFit     // the listing when a lead last chose it
 
 	Undo          stayUndo
 	Reports       stayReports
@@ -269,7 +269,9 @@ func (b *Booking) StateAt(now Instant) BookingState {
 }
 
 // Answered reports whether the host's side has agreed, and only the keeper's entry or its dependencies are missing.
-func (b *Booking) Answered() bool { return !b.Consent.IsZero() || !b.Claim.IsZero() || b.Waits }
+func (b *Booking) Answered() bool {
+	return !b.Consent.IsZero() || !b.Claim.IsZero() || b.AcceptanceWaits
+}
 
 // Promised reports whether the booking is accepted, confirmed or arrived.
 func (b *Booking) Promised() bool {
@@ -501,7 +503,7 @@ type EarlierRent struct {
 	Until   Date // the first night at the next rent
 	Week    Pence
 	Cap     Ref   // the cap policy version under which it was set
-	AvgWeek Pence // in a [bookings.Stay], the area average of that version
+	AvgWeek Pence // in a [nights.Stay], the area average of that version
 }
 
 // RentsBefore returns the booking's earlier rents once week is agreed on a day.

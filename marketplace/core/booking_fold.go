@@ -448,7 +448,7 @@ func (v Via) how() string {
 // beginBooking creates a booking as a draft or a request. A request that the keeper has accepted creates it even if its
 // author has lost their membership. The entry is then void, but the nights stay held until the keeper releases them.
 func (f *roomFold) beginBooking(e *Entry, facts *BookingFacts, state BookingState) (Outcome, string) {
-	if !facts.Valid() {
+	if !facts.valid() {
 		return Void, "invalid"
 	}
 	id := SubjectOf(e.Ref)
@@ -494,7 +494,7 @@ func (f *roomFold) mayAsk(e *Entry, facts *BookingFacts, promised bool) (policy 
 // accepted dates wins.
 func (f *roomFold) sendDraft(e *Entry, fact *BookingRequested) (Outcome, string) {
 	facts := &fact.Facts
-	if !facts.Valid() {
+	if !facts.valid() {
 		return Void, "invalid"
 	}
 	b := f.bookings[fact.Booking]

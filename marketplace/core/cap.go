@@ -1,12 +1,5 @@
 package core
 
-import (
-	"slices"
-	"strings"
-
-	"settle.example/settle/internal/plural"
-)
-
 // Bounds on a cap policy.
 const (
 	MaxCapAreas = 1000
@@ -38,7 +31,7 @@ func (s *System) setCap(e *Entry, actor Actor, m *CapSet) (Outcome, string) {
 	switch {
 	case !actor.Roles.Has(RoleCoordinator):
 		return Void, "not_allowed"
-	case !m.Valid():
+	case !m.valid():
 		return Void, "invalid"
 	}
 	areas := make(map[string]CapArea, len(m.Areas))
@@ -49,7 +42,7 @@ func (s *System) setCap(e *Entry, actor Actor, m *CapSet) (Outcome, string) {
 	return Applied, ""
 }
 
-func (m *CapSet) Valid() bool {
+func (m *CapSet) valid() bool {
 	if m.Percent < 1 || m.Percent > 100 || !m.From.Valid() || len(m.Areas) == 0 || len(m.Areas) > MaxCapAreas {
 		return false
 	}
@@ -120,87 +113,21 @@ func (c *Cap) unlimited() bool {
 
 func (c *Cap) paired() bool { return !c.Ceiling.IsZero() || !c.CeilingOf.IsZero() }
 
-// Pence is an amount of money in whole pence. Amounts are never floating point.
-type Pence int64
-
-// String returns the amount in pounds: £118.52, £1,200.00, −£3.50.
-func (p Pence) String() string { return strings.Replace(plural.Pounds(int64(p)), "-", "−", 1) }
-
-// Week returns the amount as a weekly rent: £118.52 a week.
-func (p Pence) Week() string { return p.String() + " a week" }
-
-const MaxSuccessors = 16
-
-// OrgOn returns an organisation's code on a date: the same code while it is valid, then its successor's, and so on. If
-// it was split, the first successor is used. An unknown code is returned unchanged.
-func (s *System) OrgOn(code string, on Date) string {
-	for range MaxSuccessors {
-		o, ok := s.Orgs[code]
-		if !ok || o.ValidTo.IsZero() || on <= o.ValidTo || len(o.Successors) == 0 {
-			return code
-		}
-		code = o.Successors[0]
+// UnderCap checks a rent against the cap version that its entry names, so that the result does not depend on which
+// other versions have arrived.
+func UnderCap(sys *System, ref Ref, area string, week Pence, on Date) (Outcome, string) {
+	policy, ok := sys.CapByRef(ref)
+	if !ok {
+		return Waiting, "cap"
 	}
-	return code
-}
-
-// related reports whether one organisation succeeds the other, or they share a successor, on any date.
-func (s *System) related(a, b string) bool {
-	after := s.successorsOf(a)
-	return slices.ContainsFunc(s.successorsOf(b), func(code string) bool { return slices.Contains(after, code) })
-}
-
-// successorsOf returns the organisation and all that follow it.
-func (s *System) successorsOf(code string) []string {
-	all := []string{code}
-	for i := 0; i < len(all) && i < MaxSuccessors; i++ {
-		if o := s.Orgs[all[i]]; o != nil {
-			for _, next := range o.Successors {
-				if !slices.Contains(all, next) {
-					all = append(all, next)
-				}
-			}
-		}
-	}
-	return all
-}
-
-// ValidOrgCode checks an organisation's code. An ODS code has three to six capital letters and digits; the limits are
-// wider for other schemes.
-func ValidOrgCode(code string) bool {
-	if len(code) < 2 || len(code) > maxOrgCode {
-		return false
-	}
-	for _, c := range []byte(code) {
-		if (c < 'A' || c > 'Z') && (c < '0' || c > '9') && c != '-' {
-			return false
-		}
-	}
-	return true
-}
-
-func (s *System) recordOrg(e *Entry, actor Actor, m *OrgRecorded) (Outcome, string) {
+	limit, _, ok := policy.Limit(area)
 	switch {
-	case !actor.Roles.Has(RoleCoordinator):
-		return Void, "not_allowed"
-	case !m.Valid():
-		return Void, "invalid"
-	}
-	s.Orgs[m.Code] = &Org{
-		Code: m.Code, Type: m.Type, ValidFrom: m.ValidFrom, ValidTo: m.ValidTo,
-		Successors: slices.Clone(m.Successors), Name: e.Ref,
+	case !ok:
+		return Void, "no_cap_for_area"
+	case policy.From > on:
+		return Void, "cap_not_in_force"
+	case week > limit:
+		return Void, "over_cap"
 	}
 	return Applied, ""
-}
-
-func (m *OrgRecorded) Valid() bool {
-	if !ValidOrgCode(m.Code) || len(m.Successors) > MaxSuccessors {
-		return false
-	}
-	for _, next := range m.Successors {
-		if !ValidOrgCode(next) {
-			return false
-		}
-	}
-	return (m.ValidFrom.IsZero() || m.ValidFrom.Valid()) && (m.ValidTo.IsZero() || m.ValidTo.Valid())
 }

@@ -343,7 +343,7 @@ func (e Enumeration) parse(what, s string) (uint8, error) {
 		}
 		list += ", " + v.Name
 	}
-	return 0, Errorf(Invalid, "%q is not a valid %s. Use one of these: %s.", Clip(s), what, list[2:])
+	return 0, Errorf(Invalid, "%q is not a valid %s. Use one of these: %s.", Excerpt(s), what, list[2:])
 }
 
 var (

@@ -119,14 +119,6 @@ func (i Instant) String() string {
 	return i.Time().In(London).Format("2 January 2006, 15:04")
 }
 
-// Clip shortens what someone typed, so that a message can quote it.
-func Clip(s string) string {
-	if len(s) > 40 {
-		return s[:40] + "…"
-	}
-	return s
-}
-
 // JoinRanges sorts ranges and joins those that overlap or touch. Empty ones are left out.
 func JoinRanges(ranges []Range) []Range {
 	sorted := make([]Range, 0, len(ranges))
@@ -175,4 +167,12 @@ func validRanges(ranges []Range) bool {
 
 func compareRanges(a, b Range) int {
 	return cmp.Or(cmp.Compare(a.From, b.From), cmp.Compare(a.To, b.To))
+}
+
+// RangeOrZero returns the range, or the zero range where it holds no night.
+func RangeOrZero(r Range) Range {
+	if r.Nights() <= 0 {
+		return Range{}
+	}
+	return r
 }

@@ -58,8 +58,8 @@ func (m *Merged) Value() Merged {
 	return *m
 }
 
-// recordShape lists the values that are merged for one kind of record, and their display names.
-type recordShape struct {
+// RecordShape lists the values that are merged for one kind of record, and their display names.
+type RecordShape struct {
 	fields []Field // every change holds all of these; the first is never missing
 	added  []Field // those that older versions drop; a change holds a copy only if it names the source
 	facts  map[uint]string
@@ -185,7 +185,7 @@ const (
 
 // merger merges the changes of one record during its fold.
 type merger struct {
-	shape    *recordShape
+	shape    *RecordShape
 	edits    map[Ref]*RecordEdited // by the change that each describes
 	applied  map[Ref]*RecordEdited // of these, the ones whose change is in effect
 	last     Ref                   // the newest change, or the birth
@@ -207,7 +207,7 @@ type setting struct {
 	person ID
 }
 
-func newMerger(shape *recordShape, sys *System, entries []*Entry) merger {
+func newMerger(shape *RecordShape, sys *System, entries []*Entry) merger {
 	m := merger{shape: shape}
 	for _, e := range entries {
 		fact, ok := factOf[*RecordEdited](e)

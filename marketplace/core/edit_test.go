@@ -83,7 +83,7 @@ func TestVolunteerAndLeadOneOffer(t *testing.T) {
 	a.Capacity, b.Airports = 2, []string{"LGW"}
 	fixture.WhileApart(w, driver, w.Founder, volunteers.ChangeOffer{Offer: id, Facts: a, Note: new("A large boot")}, volunteers.ChangeOffer{Offer: id, Facts: b, Title: "Gatwick"})
 	o := w.Offer(id)
-	words, _ := volunteers.Words(o, driver.View().Text)
+	words, _ := volunteers.OfferWords(o, driver.View().Text)
 	expect.Equal(t, o.Means, 2)
 	expect.Equal(t, o.Facts.Airports[0], "LGW")
 	expect.Equal(t, words[core.FieldTitle], "Gatwick")

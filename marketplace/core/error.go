@@ -1,10 +1,6 @@
 package core
 
-import (
-	"fmt"
-
-	"settle.example/settle/internal/plural"
-)
+import "fmt"
 
 // Code says, for a program, what kind of failure an [Error] is.
 type Code string
@@ -60,13 +56,3 @@ func (e *Error) On(field string) *Error {
 	e.Field = field
 	return e
 }
-
-// Bounds on what people write, in characters.
-const (
-	MaxName  = 120  // a name, a title, a telephone number
-	MaxLine  = 400  // an address, a source
-	MaxProse = 4000 // a description, a note
-)
-
-// Count returns a number with its noun: 1 night, 28 nights.
-func Count(n int, noun string) string { return plural.Of(n, noun) }

@@ -15,7 +15,7 @@ const many = 20_000
 // many possible substitutes.
 func TestManyLostConsents(t *testing.T) {
 	m := fixture.NewMarket(t)
-	id := m.Lead.Request(m.RoomInner, m.ArrivalInner, m.Dates)
+	id := m.Lead.Request(m.RoomID, m.ArrivalID, m.Dates)
 	lost := core.Ref{Device: m.Host.ID, Seq: 1 << 40}
 	accept := &core.KeeperAccepted{Booking: id, By: m.Host.Person, Consent: lost, Deadline: m.Instant() + 3600, Dates: m.Dates}
 	other := *accept
@@ -25,16 +25,16 @@ func TestManyLostConsents(t *testing.T) {
 		for _, fact := range []core.Fact{
 			&other, &core.KeeperReleased{Booking: id}, &core.BookingConsented{Booking: id}, &core.BookingDeclined{Booking: core.ID{1}},
 		} {
-			drafts = append(drafts, core.Draft{Subject: m.RoomInner, Fact: fact})
+			drafts = append(drafts, core.Draft{Subject: m.RoomID, Fact: fact})
 		}
 	}
 	last := len(drafts)
-	drafts = append(drafts, core.Draft{Subject: m.RoomInner, Fact: accept})
+	drafts = append(drafts, core.Draft{Subject: m.RoomID, Fact: accept})
 	for range many {
-		drafts = append(drafts, core.Draft{Subject: m.RoomInner, Fact: &core.BookingDeclined{Booking: id}})
+		drafts = append(drafts, core.Draft{Subject: m.RoomID, Fact: &core.BookingDeclined{Booking: id}})
 	}
-	entries := fixture.Written(m, m.Host, drafts)
-	r, verdicts := m.Lacks(core.ID{}, entries...)
+	entries := fixture.EntriesOf(m, m.Host, drafts)
+	r, verdicts := m.FoldWithout(core.ID{}, entries...)
 	b, _ := r.BookingByID(id)
 	if b.State != core.StateAccepted || b.Accepted != entries[last].Ref || b.Consent != entries[2].Ref {
 		t.Errorf("the request is %v by %v with the consent %v", b.State, b.Accepted, b.Consent)
@@ -59,15 +59,15 @@ func TestManyNightsOfNobody(t *testing.T) {
 	for i := range many {
 		from := core.MinDate + core.Date(3*i)
 		drafts = append(drafts,
-			core.Draft{Subject: m.RoomInner, Fact: &core.KeeperAccepted{
+			core.Draft{Subject: m.RoomID, Fact: &core.KeeperAccepted{
 				Booking: core.ID{1, byte(i), byte(i >> 8)}, By: m.Host.Person, Deadline: m.Instant() + 3600, Dates: core.Range{From: from, To: from + 1},
 			}},
-			core.Draft{Subject: m.RoomInner, Fact: &core.KeeperBlocked{Ranges: []core.Range{{From: from + 1, To: from + 2}}}},
-			core.Draft{Subject: m.RoomInner, Fact: &core.KeeperAccepted{
+			core.Draft{Subject: m.RoomID, Fact: &core.KeeperBlocked{Ranges: []core.Range{{From: from + 1, To: from + 2}}}},
+			core.Draft{Subject: m.RoomID, Fact: &core.KeeperAccepted{
 				Booking: core.ID{2, byte(i), byte(i >> 8)}, By: m.Host.Person, Deadline: m.Instant() + 3600, Dates: core.Range{From: from + 1, To: from + 2},
 			}})
 	}
-	r, verdicts := m.Lacks(core.ID{}, fixture.Written(m, m.Host, drafts)...)
+	r, verdicts := m.FoldWithout(core.ID{}, fixture.EntriesOf(m, m.Host, drafts)...)
 	if len(r.Unasked) != many || len(r.Blocks) != many {
 		t.Errorf("the calendar holds nights of %d requests and blocks %d ranges", len(r.Unasked), len(r.Blocks))
 	}

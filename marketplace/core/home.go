@@ -26,7 +26,7 @@ const (
 	maxAllowance = Pence(100_000_00)
 )
 
-var HomeShape = recordShape{fields: []Field{FieldAddress}, facts: map[uint]string{3: "number of lodgers", 4: "Rent a Room limit"}}
+var HomeShape = RecordShape{fields: []Field{FieldAddress}, facts: map[uint]string{3: "number of lodgers", 4: "Rent a Room limit"}}
 
 // FoldHome folds a home's entries. The home is nil while no birth is in effect.
 func FoldHome(sys *System, entries []*Entry) (*Home, []Verdict) {
@@ -59,7 +59,7 @@ func addHome(sys *System, h **Home, e *Entry, actor Actor, fact *HomeAdded) (Out
 	switch {
 	case e.Subject != SubjectOf(e.Ref) || *h != nil:
 		return Void, "born_already"
-	case !fact.Valid():
+	case !fact.valid():
 		return Void, "invalid"
 	case !fact.MayBeWrittenBy(sys, actor, e.Date()):
 		return Void, "not_allowed"
@@ -74,7 +74,7 @@ func changeHome(sys *System, h *Home, e *Entry, actor Actor, fact *HomeChanged, 
 	switch {
 	case h == nil:
 		return Waiting, "birth"
-	case !next.Valid():
+	case !next.valid():
 		return Void, "invalid"
 	case !h.MayChange(sys, actor, e.Date()) || !next.MayBeWrittenBy(sys, actor, e.Date()):
 		return Void, "not_allowed"
@@ -130,7 +130,7 @@ func (f *HomeAdded) MayBeWrittenBy(sys *System, actor Actor, on Date) bool {
 	return !f.Host.IsZero() && f.Host == actor.Person || sys.ActsFor(actor, f.Org, on)
 }
 
-func (f *HomeAdded) Valid() bool {
+func (f *HomeAdded) valid() bool {
 	return ValidOrgCode(f.Org) && f.LodgerLimit >= 1 && f.LodgerLimit <= MaxLodgers && f.Allowance >= 0 && f.Allowance <= maxAllowance
 }
 

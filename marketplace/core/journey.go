@@ -189,14 +189,14 @@ const (
 type JourneyLog struct {
 	Recorded Date // the day on which the arrival was recorded
 	Begun    Date // of the first entry
-	Team     [TeamRoles]Signed[TeamNamed]
+	Team     [TeamRoles]Authored[TeamNamed]
 	relieved map[ID]Date // former pastoral people
 	Buddy    Wish
 	Answers  []Origin
-	Ticks    []Signed[StepTicked]
+	Ticks    []Authored[StepTicked]
 	Home     NextHome
 	homeBeds []Ref // see [Arrival.noteBed]
-	Copies   []Signed[JourneyCopied]
+	Copies   []Authored[JourneyCopied]
 	Edited   packEdits
 }
 
@@ -239,15 +239,15 @@ type Origin struct {
 	Clock Clock
 }
 
-// Signed is a fact with the entry that holds it.
-type Signed[F any] struct {
+// Authored is a fact with the entry that holds it.
+type Authored[F any] struct {
 	Origin
 	Fact F
 }
 
 // JourneyFact is a fact that the pastoral person may write too.
 type JourneyFact interface {
-	Apply(l *JourneyLog, o Origin, on Date) (valid bool)
+	apply(l *JourneyLog, o Origin, on Date) (valid bool)
 }
 
 // Pastoral returns the pastoral person, if they are a member.
@@ -273,7 +273,7 @@ func (a *Arrival) takeJourney(sys *System, e *Entry, actor Actor, fact JourneyFa
 	switch {
 	case !allowed:
 		return Void, "not_allowed"
-	case !fact.Apply(&a.Journey, Origin{e.Ref, actor.Person, a.Facts.Org, a.Facts.Wanted().To, e.Clock}, on):
+	case !fact.apply(&a.Journey, Origin{e.Ref, actor.Person, a.Facts.Org, a.Facts.Wanted().To, e.Clock}, on):
 		return Void, "invalid"
 	case !a.JourneyBegun():
 		a.Journey.Begun = on
@@ -284,7 +284,7 @@ func (a *Arrival) takeJourney(sys *System, e *Entry, actor Actor, fact JourneyFa
 	return Applied, ""
 }
 
-func (f *TeamNamed) Apply(l *JourneyLog, o Origin, on Date) bool {
+func (f *TeamNamed) apply(l *JourneyLog, o Origin, on Date) bool {
 	if f.Role >= TeamRoles {
 		return false
 	}
@@ -297,11 +297,11 @@ func (f *TeamNamed) Apply(l *JourneyLog, o Origin, on Date) bool {
 	if f.Role <= TeamPastoral && (f.Sealed || l.Team[f.Role].Fact.Sealed) {
 		l.Edited.Numbers[f.Role] = o.Clock
 	}
-	l.Team[f.Role] = Signed[TeamNamed]{o, *f}
+	l.Team[f.Role] = Authored[TeamNamed]{o, *f}
 	return true
 }
 
-func (f *AnswersGiven) Apply(l *JourneyLog, o Origin, _ Date) bool {
+func (f *AnswersGiven) apply(l *JourneyLog, o Origin, _ Date) bool {
 	if f.Buddy > WishNo {
 		return false
 	}
@@ -316,24 +316,24 @@ func (f *StepTicked) Valid() bool {
 	return StepKeyForm.MatchString(f.Step) && f.State <= StepPlanned && f.On.Valid()
 }
 
-func (f *StepTicked) Apply(l *JourneyLog, o Origin, _ Date) bool {
+func (f *StepTicked) apply(l *JourneyLog, o Origin, _ Date) bool {
 	if f.Step != "" && !f.Valid() || len(f.Undoes) > maxTicks || len(f.Told.Airport) > MaxShortCode {
 		return false
 	}
-	l.Ticks = slices.DeleteFunc(l.Ticks, func(t Signed[StepTicked]) bool { return slices.Contains(f.Undoes, t.Ref) })
-	l.Ticks = newest(append(l.Ticks, Signed[StepTicked]{o, *f}), maxTicks)
+	l.Ticks = slices.DeleteFunc(l.Ticks, func(t Authored[StepTicked]) bool { return slices.Contains(f.Undoes, t.Ref) })
+	l.Ticks = newest(append(l.Ticks, Authored[StepTicked]{o, *f}), maxTicks)
 	return true
 }
 
-func (f *NextHomePlanned) Apply(l *JourneyLog, _ Origin, _ Date) bool {
+func (f *NextHomePlanned) apply(l *JourneyLog, _ Origin, _ Date) bool {
 	if f.Home.Valid() {
 		l.Home = f.Home
 	}
 	return f.Home.Valid()
 }
 
-func (f *JourneyCopied) Apply(l *JourneyLog, o Origin, _ Date) bool {
-	l.Copies = append(l.Copies, Signed[JourneyCopied]{o, *f})
+func (f *JourneyCopied) apply(l *JourneyLog, o Origin, _ Date) bool {
+	l.Copies = append(l.Copies, Authored[JourneyCopied]{o, *f})
 	return true
 }
 
@@ -351,11 +351,6 @@ func (l *JourneyLog) Sealed() []Origin {
 		}
 	}
 	return all
-}
-
-// IsLeadAt reports whether the actor is a lead at an organisation or its successor. Being a coordinator does not count.
-func (s *System) IsLeadAt(a Actor, org string, on Date) bool {
-	return a.Roles.Has(RoleLead) && s.Belongs(a, org, on)
 }
 
 // WasLedBy reports whether the actor is a lead at a trust for which some of the journey was sealed. After a move to

@@ -61,9 +61,9 @@ type Epoch struct {
 
 	Last Ref // the keeper's last stored entry in this aggregate
 
-	First     firstOwner
-	Covered   bool // someone has covered it, even without effect
-	GivenAway bool // a keeper has handed it to another person's device
+	FirstOwner firstOwner
+	Covered    bool // someone has covered it, even without effect
+	GivenAway  bool // a keeper has handed it to another person's device
 }
 
 // epoch is an Epoch with the range (from, to] of the keeper's log that counts in it.
@@ -282,7 +282,7 @@ func (s *succession) claims(ref Ref) bool {
 // current returns the current epoch.
 func (s *succession) current() *epoch {
 	p := &s.epochs[len(s.epochs)-1]
-	p.First, p.Covered = s.first, s.covered
+	p.FirstOwner, p.Covered = s.first, s.covered
 	p.Last = Ref{Device: p.Keeper}
 	for _, e := range s.entries {
 		if e != nil && e.Ref.Device == p.Keeper {

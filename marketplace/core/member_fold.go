@@ -161,7 +161,7 @@ func (f *systemFold) bySuccession(e *Entry, j *MemberJoined) (ID, Outcome, strin
 	case d == nil:
 		return ID{}, Waiting, "membership"
 	case !f.upheld[id] && (f.prev.disowns(j.Of, id) || f.cur.disowns(j.Of, id)):
-		f.cur.DisownedInner[id] = j.Of
+		f.cur.Excluded[id] = j.Of
 		return ID{}, Void, "revoked"
 	}
 	return d.Person, Applied, ""
@@ -202,7 +202,7 @@ func (f *systemFold) changeRoles(e *Entry, actor Actor, m *MemberRoles) (Outcome
 	case !actor.Manages():
 		f.noteVoidRoles(e, m)
 		return Void, "not_allowed"
-	case !m.Valid():
+	case !m.valid():
 		return Void, "invalid"
 	case p == nil:
 		return Waiting, "person"
@@ -213,7 +213,7 @@ func (f *systemFold) changeRoles(e *Entry, actor Actor, m *MemberRoles) (Outcome
 	return Applied, ""
 }
 
-func (m *MemberRoles) Valid() bool { return ValidOrgCode(m.Org) && len(m.Until) <= MaxUntil }
+func (m *MemberRoles) valid() bool { return ValidOrgCode(m.Org) && len(m.Until) <= MaxUntil }
 
 func (m *MemberRoles) until() map[DeviceID]uint64 {
 	until := make(map[DeviceID]uint64, len(m.Until))
@@ -227,7 +227,7 @@ func (m *MemberRoles) until() map[DeviceID]uint64 {
 // earlier. Somebody may have used them in good faith.
 func (f *systemFold) noteVoidRoles(e *Entry, m *MemberRoles) {
 	d, p := f.cur.Devices[e.Ref.Device], f.cur.Persons[m.Person]
-	if d == nil || p == nil || !m.Valid() || len(p.voidTerms) >= MaxUntil {
+	if d == nil || p == nil || !m.valid() || len(p.voidTerms) >= MaxUntil {
 		return
 	}
 	giver := f.cur.Persons[d.Person]

@@ -37,8 +37,8 @@ func comesLate(f Fact) bool {
 // not change membership, which depends only on entries that every version can read.
 func (f *systemFold) applyLate(late []*Entry) []Verdict {
 	s := f.cur
-	s.RemovalsInner = f.removals()
-	f.removalAt = indexRemovals(s.RemovalsInner, func(r *Removal) Ref { return r.Ref })
+	s.RemovalLog = f.removals()
+	f.removalAt = indexRemovals(s.RemovalLog, func(r *Removal) Ref { return r.Ref })
 	judged := make([]judgement, len(late))
 	for i, e := range late {
 		switch fact := e.Fact.(type) {
@@ -48,7 +48,7 @@ func (f *systemFold) applyLate(late []*Entry) []Verdict {
 			judged[i] = s.announceNode(e)
 		}
 	}
-	f.removalDate = indexRemovals(s.RemovalsInner, func(r *Removal) Ref { return r.Dated })
+	f.removalDate = indexRemovals(s.RemovalLog, func(r *Removal) Ref { return r.Dated })
 	// A statement counts only within its author's valid log, which another statement may extend. Repeat until stable.
 	counted := map[int]bool{}
 	for more := true; more; {
@@ -130,7 +130,7 @@ func (f *systemFold) dateRemoval(e *Entry, m *MemberDated) judgement {
 	case !found:
 		return judgement{Waiting, "removal"}
 	}
-	r := &f.cur.RemovalsInner[at]
+	r := &f.cur.RemovalLog[at]
 	r.Dated, r.Since, r.Trusted = e.Ref, m.Since, m.Trusted
 	return judgement{Applied, ""}
 }
@@ -148,7 +148,7 @@ func (f *systemFold) applyLogHeld(e *Entry, h *LogHeld) judgement {
 		}
 		return judgement{Waiting, "date"}
 	}
-	r, self := &s.RemovalsInner[at], e.Ref.Device == h.Device
+	r, self := &s.RemovalLog[at], e.Ref.Device == h.Device
 	d := s.Devices[h.Device]
 	switch {
 	case h.Seq == 0 || h.Seq > maxSeq || self && h.Seq >= e.Ref.Seq:
@@ -186,8 +186,8 @@ func (s *System) follows(id, old DeviceID) bool {
 // computeReaches records how far each removed device's log counts. Of several removals the lowest reach wins.
 func (s *System) computeReaches() {
 	s.reaches = map[DeviceID]uint64{}
-	for i := range s.RemovalsInner {
-		r := &s.RemovalsInner[i]
+	for i := range s.RemovalLog {
+		r := &s.RemovalLog[i]
 		if r.Device.IsZero() {
 			continue
 		}
@@ -200,8 +200,8 @@ func (s *System) computeReaches() {
 // endTerms stores in each ended term how far the person's logs went when the change reached them.
 func (s *System) endTerms() {
 	ended := map[ID]int{}
-	for i := range s.RemovalsInner {
-		r := &s.RemovalsInner[i]
+	for i := range s.RemovalLog {
+		r := &s.RemovalLog[i]
 		if p := s.Persons[r.Person]; p != nil && ended[r.Person] < len(p.Terms) {
 			t := &p.Terms[ended[r.Person]]
 			t.held, t.heard = r.Held, r.heard

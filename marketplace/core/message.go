@@ -67,3 +67,11 @@ func (f *ContactShared) OwnerOrg() string { return f.Org }
 func (f *ContactShared) Valid(Date) bool {
 	return f.Org != "" && !f.About.IsZero() && !f.Of.IsZero() && f.Source.Seq <= maxSeq && f.Computers >= 0
 }
+
+// LetterWritten is a message, a check-in or a concern. It is padded and sealed, so only its readers know which. It has
+// a separate subject and no plain content.
+type LetterWritten struct{}
+
+func (LetterWritten) Kind() string { return "letter.written" }
+
+func (LetterWritten) Version() uint { return 1 }

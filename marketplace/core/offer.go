@@ -16,14 +16,14 @@ type Offer struct {
 	Pairings    []*Pairing
 	NeedsNewer  bool // has unreadable entries, so the keeper adopts no claims
 
-	Means int // how many the volunteer looks after at one time; Facts.Capacity may have been raised past it, see [volunteers.Raise]
+	Means int // how many the volunteer looks after at one time; Facts.Capacity may have been raised past it, see [volunteers.RaiseCapacity]
 
 	Kept  Epoch // the current epoch
 	Epoch int   // its number
 
 	Merged *Merged
 
-	Holds int // slots that the keeper holds, including those of missing pairings
+	HeldSlots int // slots that the keeper holds, including those of missing pairings
 
 	ConsentedOn DeviceID // of the latest consent
 }
@@ -108,7 +108,7 @@ const (
 	MaxPlaces   = 100 // outcodes, airports
 )
 
-var OfferShape = recordShape{
+var OfferShape = RecordShape{
 	fields: []Field{FieldTitle, FieldOffers},
 	facts:  map[uint]string{3: "organisation", 4: "languages", 5: "places", 6: "airports", 7: "days", 9: "first day", 10: "last day"},
 }
@@ -123,7 +123,7 @@ func FoldOffer(sys *System, entries []*Entry) (*Offer, []Verdict) {
 		return OfferBirth(e.Fact) != nil && e.Subject == SubjectOf(e.Ref)
 	})
 	if birth < 0 {
-		return nil, foldEach(sys, entries, f.Apply)
+		return nil, foldEach(sys, entries, f.apply)
 	}
 	f.keepers, entries = keepersOf(sys, entries, entries[birth])
 	// Birth first, then requests: a reissued acceptance may have an earlier clock than its request.
@@ -141,7 +141,7 @@ func FoldOffer(sys *System, entries []*Entry) (*Offer, []Verdict) {
 	for _, e := range entries {
 		j, ok := f.judge(e)
 		if !ok {
-			verdicts = append(verdicts, foldEach(sys, []*Entry{e}, f.Apply)...)
+			verdicts = append(verdicts, foldEach(sys, []*Entry{e}, f.apply)...)
 			continue
 		}
 		if f.offer == nil {
@@ -152,7 +152,7 @@ func FoldOffer(sys *System, entries []*Entry) (*Offer, []Verdict) {
 		}
 	}
 	if f.offer != nil {
-		f.offer.Holds = len(f.held)
+		f.offer.HeldSlots = len(f.held)
 		f.offer.NeedsNewer = slices.ContainsFunc(entries, func(e *Entry) bool { return e.Fact == nil })
 	}
 	return f.offer, verdicts
@@ -168,7 +168,7 @@ type offerFold struct {
 	confirmedBefore Instant // the last change
 }
 
-func (f *offerFold) Apply(e *Entry, actor Actor) (Outcome, string) {
+func (f *offerFold) apply(e *Entry, actor Actor) (Outcome, string) {
 	if birth := OfferBirth(e.Fact); birth != nil {
 		return f.make(e, actor, birth)
 	}
@@ -210,7 +210,7 @@ func (f *offerFold) make(e *Entry, actor Actor, fact *OfferMade) (Outcome, strin
 	switch {
 	case e.Subject != SubjectOf(e.Ref) || f.offer != nil:
 		return Void, "born_already"
-	case !fact.Facts.Valid(), e.Fact.Version() == 1 && fact.Facts.Kind > OfferDialect:
+	case !fact.Facts.valid(), e.Fact.Version() == 1 && fact.Facts.Kind > OfferDialect:
 		return Void, "invalid"
 	case !fact.Facts.Kind.Known():
 		return Unreadable, "newer"
@@ -231,7 +231,7 @@ func (f *offerFold) change(e *Entry, actor Actor, next *OfferFacts) (Outcome, st
 	switch {
 	case !o.MayChange(f.sys, actor, e.Date()):
 		return Void, "not_allowed"
-	case !next.Valid() || next.Kind != o.Facts.Kind || next.Volunteer != o.Facts.Volunteer:
+	case !next.valid() || next.Kind != o.Facts.Kind || next.Volunteer != o.Facts.Volunteer:
 		return Void, "invalid"
 	case next.Capacity != o.Facts.Capacity && !f.keepers.counts(e.Ref):
 		if edited := f.merger.edits[e.Ref]; edited == nil || slices.Contains(edited.Facts, keyCapacity) || next.Org != o.Facts.Org {
@@ -283,17 +283,17 @@ func (f *OfferFacts) Clone() OfferFacts {
 	return c
 }
 
-func (f *OfferFacts) Valid() bool {
+func (f *OfferFacts) valid() bool {
 	if f.Volunteer.IsZero() || !ValidOrgCode(f.Org) || f.Capacity < 1 || f.Capacity > MaxCapacity {
 		return false
 	}
 	if !f.From.IsZero() && !f.From.Valid() || !f.Until.IsZero() && !f.Until.Valid() || f.Days > 0x7f {
 		return false
 	}
-	return ValidLanguages(f.Languages) && ValidCodes(f.Outcodes) && ValidCodes(f.Airports)
+	return ValidLanguages(f.Languages) && ValidPlaceCodes(f.Outcodes) && ValidPlaceCodes(f.Airports)
 }
 
-func ValidCodes(codes []string) bool {
+func ValidPlaceCodes(codes []string) bool {
 	if len(codes) > MaxPlaces {
 		return false
 	}

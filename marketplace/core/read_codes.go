@@ -1,18 +1,15 @@
 package core
 
-import (
-	"math/bits"
-	"strings"
-)
+import "strings"
 
 // MarshalText is String, for JSON.
 func (r Roles) MarshalText() ([]byte, error) { return []byte(r.String()), nil }
 
 // ParseRoles reads names with commas between.
 func ParseRoles(s string) (Roles, error) {
-	bits, bad := BitsOf(s, roleNames)
+	bits, bad := ParseBits(s, roleNames)
 	if bad != "" {
-		return 0, Errorf(Invalid, "There is no role called %q. The roles are %s.", Clip(bad), strings.Join(roleNames, ", "))
+		return 0, Errorf(Invalid, "There is no role called %q. The roles are %s.", Excerpt(bad), strings.Join(roleNames, ", "))
 	}
 	return Roles(bits), nil
 }
@@ -55,9 +52,9 @@ func (f Features) MarshalText() ([]byte, error) { return []byte(strings.Join(f.N
 
 // ParseFeatures reads names with commas between.
 func ParseFeatures(s string) (Features, error) {
-	bits, bad := BitsOf(s, featureNames)
+	bits, bad := ParseBits(s, featureNames)
 	if bad != "" {
-		return 0, Errorf(Invalid, "There is no feature called %q. The features are %s.", Clip(bad), strings.Join(featureNames, ", "))
+		return 0, Errorf(Invalid, "There is no feature called %q. The features are %s.", Excerpt(bad), strings.Join(featureNames, ", "))
 	}
 	return Features(bits), nil
 }
@@ -78,26 +75,6 @@ func (s BookingState) Open() bool {
 	return s <= StateArrived || s == StateConflict
 }
 
-var needNames = []string{
-	"step-free", "vegetarian-kitchen", "halal-kitchen", "women-only", "couple", "children", "parking", "own-bathroom", "quiet",
-	"no-pets", "no-smoking",
-}
-
-var needLabels = []string{
-	"Step-free", "Vegetarian kitchen", "Halal kitchen", "Women-only household", "Arrives with a partner", "Arrives with children",
-	"Parking", "Own bathroom", "Quiet by day", "No pets", "Smoke-free home",
-	"Room for 2 people", "Room for 3 people", "Room for 4 people", "Room for 5 people", "Room for 6 people",
-}
-
-// Names lists the needs by name, without the size of the family: see [Needs.Heads].
-func (n Needs) Names() []string { return BitNames(uint64(n), needNames) }
-
-// Labels returns the display names of the needs.
-func (n Needs) Labels() []string { return BitNames(uint64(n), needLabels) }
-
-// MarshalText returns the names with commas between, for JSON.
-func (n Needs) MarshalText() ([]byte, error) { return []byte(strings.Join(n.Names(), ",")), nil }
-
 // OfferKinds returns every kind of offer, in order.
 func OfferKinds() []OfferKind {
 	all := make([]OfferKind, len(offerSet))
@@ -107,8 +84,8 @@ func OfferKinds() []OfferKind {
 	return all
 }
 
-// BitsOf reads names with commas between; bad is the first that is not known.
-func BitsOf(s string, names []string) (bits uint64, bad string) {
+// ParseBits reads names with commas between; bad is the first that is not known.
+func ParseBits(s string, names []string) (bits uint64, bad string) {
 	for part := range strings.SplitSeq(s, ",") {
 		part = strings.ToLower(strings.TrimSpace(part))
 		if part == "" {
@@ -191,111 +168,8 @@ func (k OfferKind) IsFollowedUp() bool {
 	return k != OfferPickup && k != OfferWorship && k != OfferOther
 }
 
-// ForHost returns the state that a booking's host is shown. Every move looks like a departure or a cancellation, so
-// that a move for safety does not stand out.
-func (s BookingState) ForHost(dates Range, leftOn Date) BookingState {
-	switch {
-	case s != StateMoved:
-		return s
-	case leftOn.IsZero():
-		return StateCancelled
-	case leftOn < dates.To:
-		return StateEndedEarly
-	}
-	return StateCompleted
-}
-
-// needFeatures says which feature of a room meets which need.
-var needFeatures = []struct {
-	need    Needs
-	feature Features
-}{
-	{NeedStepFree, StepFree},
-	{NeedVegetarianKitchen, VegetarianKitchen},
-	{NeedHalalKitchen, HalalKitchen},
-	{NeedWomenOnly, WomenOnly},
-	{NeedCouple, CouplesWelcome},
-	{NeedChildren, ChildrenWelcome},
-	{NeedParking, Parking},
-	{NeedNoPets, NoPets},
-	{NeedNoSmoking, NoSmoking},
-}
-
-// Unsaid returns the needs that a listing does not promise to meet. A missing feature means "not said" as often as "no".
-func (n Needs) Unsaid(f *RoomFacts) Needs {
-	for _, m := range needFeatures {
-		if f.Features.Has(m.feature) {
-			n &^= m.need
-		}
-	}
-	if f.Bathroom == BathroomPrivate {
-		n &^= NeedOwnBathroom
-	}
-	if n.family() <= f.Capacity() {
-		n &^= NeedsOfSize
-	}
-	return n
-}
-
-// Heads returns how many sleep in the room of some recruits. Unless a larger family is recorded, it counts a partner,
-// who may be the other recruit, and one child.
-func (n Needs) Heads(recruits int) int {
-	if n&NeedCouple != 0 {
-		recruits = max(recruits, 2)
-	}
-	if n&NeedChildren != 0 {
-		recruits++
-	}
-	return max(recruits, n.family())
-}
-
-// MaxFamily is the largest number of people that [Needs] can record.
-const MaxFamily = 6
-
-// NeedsOfSize has a bit for each size rather than a number, so that the union of two sets gives the larger family.
-const NeedsOfSize = ^(needSleeps2 - 1)
-
-// family returns the recorded number of people, or 1.
-func (n Needs) family() int { return 1 + bits.Len16(uint16(n/needSleeps2)) }
-
-// WithFamily returns the needs for so many people, including the recruit. It records the number only if partner and
-// children do not already add up to it.
-func (n Needs) WithFamily(people int) Needs {
-	if n &^= NeedsOfSize; people > n.Heads(1) {
-		n |= needSleeps2 << (min(people, MaxFamily) - 2)
-	}
-	return n
-}
-
 // IsOffered reports whether an offer in this state is neither paused nor closed.
 func (v OfferState) IsOffered() bool { return v != OfferPaused && v != OfferClosed }
-
-// privateReasons say something about a person's health, home, money or conduct. Each has the code that facts hold
-// instead. Reasons share a code so that it gives none of them away, which is why repairs and distance are here too.
-var privateReasons = map[Reason]Reason{
-	ReasonHostUnwell:    ReasonHostUnavailable,
-	ReasonHomeRepairs:   ReasonHostUnavailable,
-	ReasonPrice:         ReasonOther,
-	ReasonNotSuitable:   ReasonOther,
-	ReasonNotRecognised: ReasonOther,
-	ReasonTooFar:        ReasonOther,
-}
-
-// Plain returns what every member may know of a reason. It is the reason itself, unless that is private or a safety
-// concern.
-func (r Reason) Plain() Reason {
-	if plain, private := privateReasons[r]; private || r == ReasonSafety {
-		return plain
-	}
-	return r
-}
-
-// hide replaces a private reason with its plain code. Safety concerns have other readers: see [Room.HideConcerns].
-func (r *Reason) hide() {
-	if *r != ReasonSafety {
-		*r = r.Plain()
-	}
-}
 
 // Sleeps returns the default number of guests for a bed.
 func (b Bed) Sleeps() int {
@@ -307,3 +181,17 @@ func (b Bed) Sleeps() int {
 
 // IsHosts reports whether a reason means that the host can take no guest at all.
 func (r Reason) IsHosts() bool { return r.Plain() == ReasonHostUnavailable }
+
+// IncludedNames are in the order of the bits of Included.
+var IncludedNames = []string{"bills", "council tax", "internet", "linen", "cleaning", "breakfast", "meals", "laundry"}
+
+// Names lists what a rent includes.
+func (in Included) Names() []string {
+	var names []string
+	for i, name := range IncludedNames {
+		if in&(1<<i) != 0 {
+			names = append(names, name)
+		}
+	}
+	return names
+}

@@ -10,7 +10,7 @@ import (
 func ParseDate(s string) (Date, error) {
 	t, err := time.Parse(time.DateOnly, s)
 	if err != nil {
-		return 0, Errorf(Invalid, "%q is not a valid date. Enter the year, month and day, like 2026-12-07.", Clip(s))
+		return 0, Errorf(Invalid, "%q is not a valid date. Enter the year, month and day, like 2026-12-07.", Excerpt(s))
 	}
 	d := Date(t.Unix() / 86400)
 	if !d.Valid() {
@@ -140,3 +140,26 @@ func (r Range) Without(others ...Range) []Range {
 	}
 	return SubtractRanges([]Range{r}, JoinRanges(others))
 }
+
+// LondonTime returns the instant at a time of day in the United Kingdom.
+func LondonTime(d Date, ofDay time.Duration) Instant {
+	y, m, day := d.Time().Date()
+	h := int(ofDay / time.Hour)
+	mi := int(ofDay / time.Minute % 60)
+	s := int(ofDay / time.Second % 60)
+	return InstantOf(time.Date(y, m, day, h, mi, s, 0, London))
+}
+
+// Span is the half-open time interval [From, Until).
+type Span struct{ From, Until Instant }
+
+// Has reports whether the instant lies in the span.
+func (s Span) Has(at Instant) bool { return s.From <= at && at < s.Until }
+
+func (s Span) Clip(o Span) Span { return Span{max(s.From, o.From), min(s.Until, o.Until)} }
+
+// Overlaps reports whether two spans share a moment.
+func (s Span) Overlaps(o Span) bool { return s.From < o.Until && o.From < s.Until }
+
+// StartOf returns the instant at which a date begins in the United Kingdom.
+func StartOf(d Date) Instant { return LondonTime(d, 0) }

@@ -32,7 +32,7 @@ func GatherFields(main Ref, apart []HeldField, read partReader) (map[Field]strin
 }
 
 // Describe fills in which fields a change alters and which entries its writer had seen.
-func (s *recordShape) Describe(fact *RecordEdited, main Ref, m Merged, read partReader, next map[Field]string) error {
+func (s *RecordShape) Describe(fact *RecordEdited, main Ref, m Merged, read partReader, next map[Field]string) error {
 	was, err := GatherFields(main, m.Apart, read)
 	if err != nil {
 		return err
@@ -95,13 +95,4 @@ func RebaseLanding(current, loaded, given Instant) Instant {
 		return time.Duration(hour*3600+minute*60+second) * time.Second
 	}
 	return LondonTime(Rebase(current.Date(), loaded.Date(), given.Date()), Rebase(clock(current), clock(loaded), clock(given)))
-}
-
-// LondonTime returns the instant at a time of day in the United Kingdom.
-func LondonTime(d Date, ofDay time.Duration) Instant {
-	y, m, day := d.Time().Date()
-	h := int(ofDay / time.Hour)
-	mi := int(ofDay / time.Minute % 60)
-	s := int(ofDay / time.Second % 60)
-	return InstantOf(time.Date(y, m, day, h, mi, s, 0, London))
 }

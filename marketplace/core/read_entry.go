@@ -2,12 +2,11 @@ package core
 
 import (
 	"cmp"
+	"crypto/sha256"
 	"encoding/hex"
 	"slices"
 	"strconv"
 	"time"
-
-	"settle.example/settle/internal/plural"
 )
 
 // Time returns the wall time within the clock.
@@ -74,39 +73,26 @@ func RecordOf(subject ID, f Fact) ID {
 	return subject
 }
 
-// People returns the arrivals for whom the call is.
-func (c *Call) People() []ID { return append([]ID{c.Facts.Arrival}, c.Facts.With...) }
-
-// OwedTo reports whether a device has yet to be briefed. A zero device is owed nothing.
-func (b *Briefing) OwedTo(device DeviceID) bool {
-	return !device.IsZero() && !slices.Contains(b.Devices, device)
+// Change lists the aggregates that changed. Empty Subjects means that anything may have changed.
+type Change struct {
+	Kinds    []AggregateKind
+	Subjects []ID
 }
 
-// PayerWords says who pays, as part of a sentence.
-func (t PaymentTerms) PayerWords() string {
-	switch {
-	case t.Payer != PayerTrust:
-		return "the guest pays"
-	case t.Nights > 0:
-		return "the trust pays for up to " + plural.Of(t.Nights, "night")
-	case !t.Until.IsZero():
-		return "the trust pays up to and including " + t.Until.Long()
-	}
-	return "the trust pays for every night"
+// Members reports whether members or their roles may have changed.
+func (c Change) Members() bool {
+	return len(c.Subjects) == 0 || slices.Contains(c.Kinds, AggregateSystem)
 }
 
-// After returns the terms that are left for a stay that begins on a night. Only earlier nights count as used, and each
-// counts once, because bookings overlap until a move is recorded.
-func (t PaymentTerms) After(used []Range, from Date) PaymentTerms {
-	left := t.Nights
-	for _, nights := range JoinRanges(used) {
-		left -= max(0, int(min(nights.To, from)-nights.From))
-	}
-	switch {
-	case left > 0:
-		t.Nights = left
-	case t.Nights > 0 || !t.Until.IsZero() && t.Until < from:
-		t.Payer, t.Nights, t.Until = PayerGuest, 0, 0
-	}
-	return t
+// ImportKey returns the key that identifies an imported record: the first 16 bytes of SHA-256("settle/import/1" ‖
+// aggregate ‖ source ‖ 0 ‖ ref). aggregate is one byte for the kind of record, source names where the records come
+// from, and ref is the record's id there.
+func ImportKey(of AggregateKind, source, ref string) [16]byte {
+	h := sha256.New()
+	h.Write([]byte("settle/import/1"))
+	h.Write([]byte{byte(of)})
+	h.Write([]byte(source))
+	h.Write([]byte{0})
+	h.Write([]byte(ref))
+	return [16]byte(h.Sum(nil))
 }

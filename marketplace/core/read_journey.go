@@ -4,8 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"strings"
-	"time"
 
 	"settle.example/settle/internal/plural"
 )
@@ -59,25 +57,12 @@ func (m TeamMember) Label() string {
 }
 
 // HidesTicks reports whether some private tick is missing from those that were read.
-func (l *JourneyLog) HidesTicks(read map[string][]Signed[StepTicked]) bool {
+func (l *JourneyLog) HidesTicks(read map[string][]Authored[StepTicked]) bool {
 	n := 0
 	for _, ticks := range read {
 		n += len(ticks)
 	}
 	return n < len(l.Ticks)
-}
-
-// AfterPack returns the ticks that follow the last pack's and have a prefix, without it.
-func (l *JourneyLog) AfterPack(prefix string) (steps []string) {
-	for _, t := range slices.Backward(l.Ticks) {
-		if t.Fact.Step == StepPack {
-			break
-		}
-		if rest, ok := strings.CutPrefix(t.Fact.Step, prefix); ok {
-			steps = slices.Insert(steps, 0, rest)
-		}
-	}
-	return steps
 }
 
 // Opener is [command.View.Opened].
@@ -107,8 +92,8 @@ func (l *JourneyLog) Read(open Opener, ref Ref) (fields map[Field]string, err er
 }
 
 // ReadTicks returns the ticks by step, without private ones that do not open here.
-func (l *JourneyLog) ReadTicks(open Opener) (map[string][]Signed[StepTicked], error) {
-	all := map[string][]Signed[StepTicked]{}
+func (l *JourneyLog) ReadTicks(open Opener) (map[string][]Authored[StepTicked], error) {
+	all := map[string][]Authored[StepTicked]{}
 	for _, t := range l.Ticks {
 		if f := &t.Fact; f.Step == "" {
 			fields, err := l.Read(open, t.Ref)
@@ -144,7 +129,7 @@ func (l *JourneyLog) Uncopied(to CopyReader, ends Date) []Origin {
 }
 
 func (l *JourneyLog) Copied(of Ref, to CopyReader, changes int, ends Date) bool {
-	return slices.ContainsFunc(l.Copies, func(c Signed[JourneyCopied]) bool {
+	return slices.ContainsFunc(l.Copies, func(c Authored[JourneyCopied]) bool {
 		return c.Fact.Of == of && c.Fact.For == to && c.Fact.Changes >= changes && c.ends >= ends
 	})
 }
@@ -163,51 +148,26 @@ func (l *JourneyLog) SelfNamed(sys *System, on Date) bool {
 	return !isLead(namer) || sys.selfAppointedIn(namer.Person, sys.Persons[namer.Person].termsTo(named.Ref), isLead)
 }
 
-// An arrival's unanswered call is a private tick, so that it is encrypted, passed on and erased like one. A tick has
-// only a day, so its key holds the time. No journey has such a step, and older versions pass over it.
-const (
-	NoAnswerKey   = "no_answer_at_"
-	NoAnswerClock = "1504"
-)
-
-// UnansweredAt returns the time of the call, if the tick records one.
-func (f *StepTicked) UnansweredAt() (Instant, bool) {
-	clock, ok := strings.CutPrefix(f.Step, NoAnswerKey)
-	if !ok || f.State != StepDone {
-		return 0, false
-	}
-	at, err := time.ParseInLocation(time.DateOnly+NoAnswerClock, f.On.String()+clock, London)
-	return InstantOf(at), err == nil
+// AwaitsSharing reports whether some answers or private steps are still only for a former organisation's leads.
+func (a *Arrival) AwaitsSharing() bool {
+	return len(a.Journey.Uncopied(CopyReader{Org: a.Facts.Org}, 0)) > 0
 }
 
-func IsCheckIn(key string) bool { return strings.HasPrefix(key, "checkin_") }
+// Lead returns the named recruitment lead, or who recorded the arrival.
+func (a *Arrival) Lead() ID {
+	if named := a.Journey.Team[TeamLead]; !named.Ref.IsZero() {
+		return named.Fact.Person
+	}
+	return a.By
+}
 
-// Unanswered returns the calls since the last contact, oldest first. ticks is from [JourneyLog.ReadTicks].
-func (l *JourneyLog) Unanswered(ticks map[string][]Signed[StepTicked]) (calls []Signed[StepTicked]) {
-	var events []Signed[StepTicked]
-	for key, some := range ticks {
-		if strings.HasPrefix(key, NoAnswerKey) {
-			events = append(events, some...)
-		}
-	}
-	if events == nil {
-		return nil
-	}
-	for key, some := range ticks {
-		if key == DayHeard || IsCheckIn(key) {
-			events = append(events, some...)
-		}
-	}
-	position := func(t Signed[StepTicked]) int {
-		return slices.IndexFunc(l.Ticks, func(x Signed[StepTicked]) bool { return x.Ref == t.Ref })
-	}
-	slices.SortFunc(events, func(x, y Signed[StepTicked]) int { return position(x) - position(y) })
-	for _, t := range events {
-		if _, missed := t.Fact.UnansweredAt(); missed {
-			calls = append(calls, t)
-		} else if t.Fact.Step == DayHeard && t.Fact.State == StepPlanned || IsCheckIn(t.Fact.Step) && t.Fact.State == StepDone {
-			calls = slices.DeleteFunc(calls, func(call Signed[StepTicked]) bool { return call.Fact.On <= t.Fact.On })
-		}
-	}
-	return calls
+// NextHome returns the plan for after their stay.
+func (a *Arrival) NextHome() NextHome { return a.Journey.Home }
+
+// AppointedByAnother reports whether someone else made a confidant a lead at the arrival's trust, or its pastoral person.
+func (a *Arrival) AppointedByAnother(sys *System, person ID, on Date) bool {
+	isLead := func(who Actor) bool { return sys.IsLeadAt(who, a.Facts.Org, on) }
+	p := sys.Persons[person]
+	return p != nil && isLead(Actor{Org: p.Org, Roles: p.Roles}) && !sys.AppointedThemselves(person, isLead) ||
+		person == a.Pastoral() && !a.Journey.SelfNamed(sys, on)
 }

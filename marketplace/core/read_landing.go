@@ -67,3 +67,6 @@ func LandingWords(lands Instant, dateLayout string) string {
 	}
 	return lands.Time().In(London).Format(dateLayout)
 }
+
+// LandsLate allows a day, because a room is often booked from the night before.
+func LandsLate(firstNight Date, lands Instant) bool { return lands.Date() > firstNight+1 }

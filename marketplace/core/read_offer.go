@@ -5,14 +5,6 @@ import (
 	"slices"
 )
 
-// Span is the half-open time interval [From, Until).
-type Span struct{ From, Until Instant }
-
-// Has reports whether the instant lies in the span.
-func (s Span) Has(at Instant) bool { return s.From <= at && at < s.Until }
-
-func (s Span) Clip(o Span) Span { return Span{max(s.From, o.From), min(s.Until, o.Until)} }
-
 // PlannedPickup holds the fields of a pickup's pairing that gaps depend on.
 type PlannedPickup struct {
 	Pairing  ID
@@ -109,27 +101,3 @@ func (p *Pairing) StateAt(now Instant) PairingState {
 func (p *Pairing) DetailsIn() []Ref {
 	return append(slices.Compact([]Ref{p.Asked, p.NamesIn()}), p.notes...)
 }
-
-func (o *Offer) hidePrivateReasons(sys *System, a Actor, on Date) {
-	if a.Person == o.Facts.Volunteer || sys.ActsFor(a, o.Facts.Org, on) {
-		return
-	}
-	for _, p := range o.Pairings {
-		if !sys.ActsFor(a, p.Facts.GuestOrg, on) {
-			p.Reason.hide()
-		}
-	}
-}
-
-// HideConcerns is [Room.HideConcerns] for an offer.
-func (o *Offer) HideConcerns(sys *System, a Actor, on Date) {
-	o.hidePrivateReasons(sys, a, on)
-	for _, p := range o.Pairings {
-		if p.Reason == ReasonSafety && !sys.mayKnowConcerns(a, p.Facts.GuestOrg, o.Facts.Volunteer, on) {
-			p.Reason = ReasonOther
-		}
-	}
-}
-
-// Overlaps reports whether two spans share a moment.
-func (s Span) Overlaps(o Span) bool { return s.From < o.Until && o.From < s.Until }

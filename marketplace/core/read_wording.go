@@ -3,6 +3,8 @@ package core
 import (
 	"cmp"
 	"strings"
+
+	"settle.example/settle/internal/plural"
 )
 
 var trailWords = func() *strings.Replacer {
@@ -70,3 +72,6 @@ func ReplacedWords(names string) string {
 	}
 	return strings.Join(all, ", ")
 }
+
+// Thousands formats a count with separators: 1,204.
+func Thousands(n int) string { return plural.Number(n) }

@@ -286,7 +286,7 @@ func (f *RoomFacts) Valid() bool {
 // Ready reports whether the guards allow the listing to be live. It does not check the price.
 func (f *RoomFacts) Ready() bool { return f.Pending || f.Guards == AllGuards }
 
-func (f *BookingFacts) Valid() bool {
+func (f *BookingFacts) valid() bool {
 	if len(f.People) == 0 || len(f.People) > MaxPeople || len(f.Groups) != len(f.People) || !ValidOrgCode(f.GuestOrg) || len(f.Site) > MaxShortCode {
 		return false
 	}
@@ -301,7 +301,7 @@ func (f *BookingFacts) Valid() bool {
 // FieldHousehold is a text of a listing: its pets, who lives there and when the room is free, a line each.
 const FieldHousehold Field = 226
 
-var RoomShape = recordShape{
+var RoomShape = RecordShape{
 	fields: []Field{FieldTitle, FieldDescription, FieldHouseRules, FieldHousehold},
 	added:  []Field{FieldHousehold},
 	facts: map[uint]string{

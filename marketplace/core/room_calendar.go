@@ -79,7 +79,7 @@ func occupancyOf(sys *System, entries []*Entry, birth *Entry) *occupancy {
 			if e.Ref.Seq > p.to {
 				break
 			}
-			if why := o.Apply(e); why != "" {
+			if why := o.apply(e); why != "" {
 				o.void[e.Ref] = why
 			}
 		}
@@ -87,8 +87,8 @@ func occupancyOf(sys *System, entries []*Entry, birth *Entry) *occupancy {
 	return o
 }
 
-// Apply applies a keeper's entry. It returns why the entry is void, or "" if it is valid or not about the calendar.
-func (o *occupancy) Apply(e *Entry) (why string) {
+// apply applies a keeper's entry. It returns why the entry is void, or "" if it is valid or not about the calendar.
+func (o *occupancy) apply(e *Entry) (why string) {
 	switch fact := e.Fact.(type) {
 	case *KeeperBlocked:
 		return o.block(e.Ref, fact.Ranges, fact.Asked, false)

@@ -54,7 +54,7 @@ type roomFold struct {
 	substitutes map[lostConsent]*Entry // the replacement for each missing consent; nil if there is none
 	notes       map[ID]*noted          // of stays, by booking
 	noted       []noteAt               // in the order of folding
-	fits        map[Ref]roomFit        // see noteFit
+	fits        map[Ref]RoomFit        // see noteFit
 	judged      map[ID]uint8           // how a booking's acceptances are judged: a bit for each Outcome among them
 
 	repricings map[*Booking]*repricing
@@ -164,25 +164,6 @@ func (f *roomFold) listable(e *Entry, fact *RoomListed) (Outcome, string) {
 	return UnderCap(f.sys, fact.Cap, facts.Area, fact.Week, on)
 }
 
-// UnderCap checks a rent against the cap version that its entry names, so that the result does not depend on which
-// other versions have arrived.
-func UnderCap(sys *System, ref Ref, area string, week Pence, on Date) (Outcome, string) {
-	policy, ok := sys.CapByRef(ref)
-	if !ok {
-		return Waiting, "cap"
-	}
-	limit, _, ok := policy.Limit(area)
-	switch {
-	case !ok:
-		return Void, "no_cap_for_area"
-	case policy.From > on:
-		return Void, "cap_not_in_force"
-	case week > limit:
-		return Void, "over_cap"
-	}
-	return Applied, ""
-}
-
 // withoutBirth marks all other entries as waiting for the birth, or as void if the birth is void.
 func (f *roomFold) withoutBirth(birth int) {
 	rest := judgement{Waiting, "birth"}
@@ -213,7 +194,7 @@ func (f *roomFold) finish() {
 	r := f.room
 	for _, b := range r.Bookings {
 		b.Held = f.occ.held[b.ID]
-		b.Waits = b.Held.Nights() > 0 && b.AcceptedAt.IsZero() && f.acceptedAs(b, Waiting)
+		b.AcceptanceWaits = b.Held.Nights() > 0 && b.AcceptedAt.IsZero() && f.acceptedAs(b, Waiting)
 		if b.Promised() && !b.Covers() {
 			b.State = StateConflict // happens only if a log's clock ran backwards
 		}
@@ -247,16 +228,6 @@ func (f *roomFold) verdicts() []Verdict {
 		}
 	}
 	return all
-}
-
-// ActsFor reports whether the actor acts for an organisation on a date, directly or through its successor.
-func (s *System) ActsFor(a Actor, org string, on Date) bool {
-	return a.Speaks(org) || a.Roles.Has(RoleLead) && s.OrgOn(org, on) == s.OrgOn(a.Org, on)
-}
-
-// Belongs reports whether the actor belongs to an organisation on a date, directly or through its successor.
-func (s *System) Belongs(a Actor, org string, on Date) bool {
-	return a.Org == org || s.OrgOn(org, on) == s.OrgOn(a.Org, on)
 }
 
 // MayList reports whether the actor may create the listing. Hosts may list their own rooms, and those who act for an
@@ -362,26 +333,6 @@ func (f *roomFold) conflicted(e *Entry, fact *BookingConflicted) (Outcome, strin
 	return Applied, ""
 }
 
-// RoomRules is a version of the host's rules for instant acceptance. It is a consent in advance, under which the keeper
-// accepts requests without asking. A version without On withdraws it.
-type RoomRules struct {
-	On         bool       `cbor:"1,keyasint,omitzero"`
-	For        InstantFor `cbor:"2,keyasint,omitzero"`
-	MinNights  int        `cbor:"3,keyasint,omitzero"` // 0: no minimum
-	MaxNights  int        `cbor:"4,keyasint,omitzero"` // 0: no maximum
-	NoticeDays int        `cbor:"5,keyasint,omitzero"` // between the answer and the first night
-	GapDays    int        `cbor:"6,keyasint,omitzero"` // between two guests
-}
-
-// InstantFor says whose guests are accepted at once.
-type InstantFor uint8
-
-// Whose guests.
-const (
-	InstantOwn InstantFor = iota // of the host's own organisation
-	InstantAny                   // of any organisation of the system
-)
-
 // BookingWayIn gives the guest's side the access details if the acceptance lacked them, because it was written by rules
 // or by telephone on a device that cannot read the address. Address and contacts are sealed to the guest's leads, and
 // shown once the booking is confirmed.
@@ -389,51 +340,5 @@ type BookingWayIn struct {
 	Booking ID `cbor:"1,keyasint"`
 }
 
-func (RoomRules) Kind() string    { return "room.rules" }
-func (BookingWayIn) Kind() string { return "booking.way_in" }
-
-func (RoomRules) Version() uint    { return 1 }
+func (BookingWayIn) Kind() string  { return "booking.way_in" }
 func (BookingWayIn) Version() uint { return 1 }
-
-// InstantRules is the version of a host's rules for instant acceptance that is in force.
-type InstantRules struct {
-	RoomRules
-	Ref Ref // that version: an acceptance by it names it as the host's consent
-	By  ID  // who set it
-	At  Instant
-}
-
-func (f *RoomRules) Valid() bool {
-	switch {
-	case f.For > InstantAny, f.MinNights < 0, f.MinNights > MaxNights, f.MaxNights < 0, f.MaxNights > MaxNights:
-		return false
-	case f.NoticeDays < 0, f.NoticeDays > MaxNoticeDays, f.GapDays < 0, f.GapDays > MaxNoticeDays:
-		return false
-	}
-	return f.MaxNights == 0 || f.MinNights <= f.MaxNights
-}
-
-// allow reports whether the rules allow a stay of this length. The keeper checks notice and gap when it answers,
-// because they depend on the day and on other stays.
-func (f *RoomRules) allow(dates Range) bool {
-	nights := dates.Nights()
-	return f.On && nights >= f.MinNights && (f.MaxNights == 0 || nights <= f.MaxNights)
-}
-
-// setRules puts a version in force.
-func (r *Room) setRules(e *Entry, actor Actor, fact *RoomRules) (Outcome, string) {
-	if !fact.Valid() {
-		return Void, "invalid"
-	}
-	r.Instant = InstantRules{RoomRules: *fact, Ref: e.Ref, By: actor.Person, At: e.Clock.Instant()}
-	return Applied, ""
-}
-
-// byRules checks an acceptance against the version of the rules that it names. A newer version does not matter, because
-// the keeper may not have had it.
-func (f *RoomRules) byRules(fact *KeeperAccepted) (Outcome, string) {
-	if fact.Via != ViaRules || !f.Valid() || !f.allow(fact.Dates) {
-		return Void, "rules"
-	}
-	return Applied, ""
-}

@@ -293,7 +293,7 @@ func (r *Room) addPhoto(ref Ref, fact *RoomPhotoAdded) (Outcome, string) {
 	switch {
 	case !fact.Valid():
 		return Void, "invalid"
-	case r.Photo(fact.Photo) >= 0:
+	case r.PhotoIndex(fact.Photo) >= 0:
 		return Void, "born_already"
 	case len(r.Photos) >= MaxPhotos:
 		return Void, "full"
@@ -303,7 +303,7 @@ func (r *Room) addPhoto(ref Ref, fact *RoomPhotoAdded) (Outcome, string) {
 }
 
 func (r *Room) removePhoto(id BlobID) (Outcome, string) {
-	i := r.Photo(id)
+	i := r.PhotoIndex(id)
 	if i < 0 {
 		return Void, "over"
 	}
@@ -315,8 +315,8 @@ func (r *Room) removePhoto(id BlobID) (Outcome, string) {
 	return Applied, ""
 }
 
-// Photo returns where a photo is in [Room.Photos], or -1.
-func (r *Room) Photo(id BlobID) int {
+// PhotoIndex returns where a photo is in [Room.Photos], or -1.
+func (r *Room) PhotoIndex(id BlobID) int {
 	return slices.IndexFunc(r.Photos, func(p Photo) bool { return p.Blob == id })
 }
 

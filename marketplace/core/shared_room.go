@@ -74,8 +74,8 @@ func (f *roomFold) guestLeft(e *Entry, b *Booking, a Actor, fact *GuestLeft) str
 
 func (b *Booking) HasBegun(today Date) bool { return today >= b.Dates.From || !b.ArrivedOn.IsZero() }
 
-// roomFit is the part of a listing that a guest's needs are compared with.
-type roomFit struct {
+// RoomFit is the part of a listing that a guest's needs are compared with.
+type RoomFit struct {
 	guests    int
 	Features  Features
 	bathroom  Bathroom
@@ -83,7 +83,7 @@ type roomFit struct {
 	Outcode   string
 	Household Ref
 	Commutes  []Commute
-	Said      roomClaims
+	Claims    roomClaims
 }
 
 // roomClaims is what a guest may have been told about a room.
@@ -96,25 +96,25 @@ type roomClaims struct {
 }
 
 // Fit returns the parts of the listing that decide whether it suits a guest.
-func (r *Room) Fit() roomFit {
+func (r *Room) Fit() RoomFit {
 	f := &r.Facts
 	said := roomClaims{f.Features, f.Bathroom == BathroomPrivate, f.Bed, f.Shared, r.Declared().Premises}
-	return roomFit{f.Guests, f.Features, f.Bathroom, f.Household.Adults, f.Outcode, r.HouseholdEdit, r.Commutes, said}
+	return RoomFit{f.Guests, f.Features, f.Bathroom, f.Household.Adults, f.Outcode, r.HouseholdEdit, r.Commutes, said}
 }
 
 // noteClaims adds what a listing has gained to its bookings so far, because a pack can be sent at any time.
 func (f *roomFold) noteClaims() {
-	now := f.room.Fit().Said
+	now := f.room.Fit().Claims
 	add := func(to *roomClaims) {
 		to.Features |= now.Features
 		to.OwnBathroom = to.OwnBathroom || now.OwnBathroom
 		to.Bed, to.Shared = cmp.Or(to.Bed, now.Bed), cmp.Or(to.Shared, now.Shared)
 	}
 	for _, b := range f.bookings {
-		add(&b.Fit.Said)
+		add(&b.Fit.Claims)
 	}
 	for briefing, fit := range f.fits {
-		add(&fit.Said)
+		add(&fit.Claims)
 		f.fits[briefing] = fit
 	}
 }
@@ -122,15 +122,7 @@ func (f *roomFold) noteClaims() {
 // noteFit remembers the listing as it is at a briefing, because bookings are folded after all changes to the listing.
 func (f *roomFold) noteFit(e *Entry) {
 	if f.fits == nil {
-		f.fits = map[Ref]roomFit{}
+		f.fits = map[Ref]RoomFit{}
 	}
 	f.fits[e.Ref] = f.room.Fit()
-}
-
-// briefHost applies new details of the guests. Unless they are for a new computer, the lead has checked the room again.
-func (f *roomFold) briefHost(e *Entry, b *Booking, fact *PartyBriefed) string {
-	if b.Brief.take(e, fact); fact.For.IsZero() {
-		b.Fit = f.fits[e.Ref]
-	}
-	return ""
 }

@@ -384,3 +384,6 @@ func (f *DirectorySet) OwnerOrg() string { return f.Org }
 func (f *DirectorySet) Valid(Date) bool {
 	return !f.Item.IsZero() && (f.Category == "" || validKey(f.Category)) && (f.Date.IsZero() || f.Date.Valid())
 }
+
+// TaskKind says what a task asks for.
+type TaskKind string

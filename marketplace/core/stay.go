@@ -1,10 +1,6 @@
 package core
 
-import (
-	"cmp"
-	"slices"
-	"strings"
-)
+import "slices"
 
 // StayNoted records when a guest really came and left, whatever was booked. The two dates are independent; a zero date
 // is unchanged. It is attached to its room and does not change the calendar.
@@ -34,11 +30,11 @@ type StayNotes struct {
 	Taken  []Range // nights that were noted and are somebody else's
 	On     Date    // the day of the newest note
 
-	marked Marked
+	marked MarkedStay
 }
 
-// Marked is a stay according to the booking's entries, without notes. Keepers and older versions use it.
-type Marked struct {
+// MarkedStay is a stay according to the booking's entries, without notes. Keepers and older versions use it.
+type MarkedStay struct {
 	State      BookingState
 	Came, Left Date
 }
@@ -57,7 +53,7 @@ type noted struct {
 func (f *roomFold) noteStay(e *Entry, fact *StayNoted) (Outcome, string) {
 	facts := fact.Facts
 	facts.Dates = Range{fact.Came, fact.Left}
-	if why := fact.bad(e.Date()); why != "" || fact.Left <= fact.Came || !facts.Valid() {
+	if why := fact.bad(e.Date()); why != "" || fact.Left <= fact.Came || !facts.valid() {
 		return Void, "invalid"
 	}
 	actor, outcome, why := f.author(e)
@@ -207,15 +203,15 @@ func (b *Booking) Stay(n *noted) Range {
 	case left.IsZero():
 		left = max(b.Dates.To, came+1)
 	}
-	return Some(Range{came, left})
+	return RangeOrZero(Range{came, left})
 }
 
 // takeNotes overlays the notes on the booking. It saves the original values, because only those decide who has the bed.
 func (b *Booking) takeNotes(n *noted) {
 	all := b.Stay(n)
-	held := Some(all.Clip(b.Held))
+	held := RangeOrZero(all.Clip(b.Held))
 	nights := JoinRanges(append([]Range{held}, n.extra...))
-	b.Noted = &StayNotes{Nights: nights, Taken: SubtractRanges(JoinRanges([]Range{all}), nights), On: n.on, marked: Marked{b.State, b.ArrivedOn, b.LeftOn}}
+	b.Noted = &StayNotes{Nights: nights, Taken: SubtractRanges(JoinRanges([]Range{all}), nights), On: n.on, marked: MarkedStay{b.State, b.ArrivedOn, b.LeftOn}}
 	if !n.came.IsZero() {
 		b.ArrivedOn = n.came
 	}
@@ -232,11 +228,11 @@ func (b *Booking) takeNotes(n *noted) {
 }
 
 // Marked returns the stay according to the booking's entries, without notes.
-func (b *Booking) Marked() Marked {
+func (b *Booking) Marked() MarkedStay {
 	if b.Noted != nil {
 		return b.Noted.marked
 	}
-	return Marked{b.State, b.ArrivedOn, b.LeftOn}
+	return MarkedStay{b.State, b.ArrivedOn, b.LeftOn}
 }
 
 // arrive applies an arrival on a booked night that is not in the future. It can be corrected until the guest has left.
@@ -330,126 +326,6 @@ func notThere(s BookingState) string {
 	return "over"
 }
 
-func LowerFirst(s string) string {
-	if s == "" {
-		return s
-	}
-	return strings.ToLower(s[:1]) + s[1:]
-}
-
-// RightToRentChecked records the check of one adult by the host or their agent, or how many adults move in, or both. How
-// long the adult may stay is sealed. It is attached to its room.
-type RightToRentChecked struct {
-	Room    ID   `cbor:"1,keyasint"`
-	Booking ID   `cbor:"2,keyasint"`
-	Adults  int  `cbor:"3,keyasint,omitzero"` // who move in, the party included; zero keeps the number
-	Adult   int  `cbor:"4,keyasint,omitzero"` // from 1, the party first; zero where no check is recorded
-	On      Date `cbor:"5,keyasint,omitzero"`
-	Agent   bool `cbor:"6,keyasint,omitzero"` // who took it on in writing
-	Arrival ID   `cbor:"7,keyasint,omitzero"` // the adult, or whom they come with: the seal is erased with them
-}
-
-// Record implements [Attached].
-func (f *RightToRentChecked) Record() ID { return f.Room }
-
-// Kind implements [Fact].
-func (RightToRentChecked) Kind() string { return "booking.right_to_rent_checked" }
-
-// Version implements [Fact].
-func (RightToRentChecked) Version() uint { return 1 }
-
-// RentCheck is a right to rent check that covers the host. Of an adult's checks the one recorded last counts.
-type RentCheck struct {
-	Ref        Ref
-	Adult      int
-	On         Date
-	By         ID // the host, or who recorded it for an agent or for a room without a host
-	Agent      bool
-	Permission string // see FieldPermission; empty in a fold, filled by OpenChecks
-
-	MovedIn Date // if the check was made for an earlier booking that this one continues
-}
-
-// Adults returns how many adults move in.
-func (b *Booking) Adults() int { return max(1, len(b.Facts.People), b.AdultsSaid) }
-
-// checkRightToRent folds a check.
-func (f *roomFold) checkRightToRent(e *Entry, b *Booking, a Actor, fact *RightToRentChecked) string {
-	switch {
-	case fact.Adults < 0, fact.Adults > MaxPeople, fact.Adult < 0, fact.Adult > MaxPeople, fact.Adult > 0 && (!fact.On.Valid() || fact.On > e.Date()):
-		return "invalid"
-	case b.State == StateDraft:
-		return "not_accepted"
-	case len(b.Checks) >= MaxRTRSeen*MaxPeople:
-		return "full"
-	}
-	if fact.Adults > 0 {
-		b.AdultsSaid = fact.Adults
-		b.step(e, a.Person, "noted "+Count(b.Adults(), "adult")+" as moving in")
-	}
-	if fact.Adult == 0 {
-		return ""
-	}
-	check := RentCheck{Ref: e.Ref, Adult: fact.Adult, On: fact.On, By: f.room.Facts.Host, Agent: fact.Agent}
-	if check.Agent || check.By.IsZero() {
-		check.By = a.Person
-	}
-	for _, old := range f.room.Bookings {
-		continued := old.MovedTo == b.ID || old.LeftOn == b.Dates.From ||
-			(old.State == StateConfirmed || old.State == StateArrived) && old.Dates.To == b.Dates.From
-		if !continued || fact.Adult > len(b.Facts.People) {
-			continue
-		}
-		for _, was := range old.Checks {
-			if was.On == check.On && was.Adult == slices.Index(old.Facts.People, fact.Arrival)+1 {
-				check.MovedIn = cmp.Or(was.MovedIn, old.ArrivedOn, old.Dates.From)
-			}
-		}
-	}
-	b.Checks = append(b.Checks, check)
-	what := "recorded a right to rent check made by " + check.Maker()
-	if !check.Agent && a.Person == f.room.Facts.Host {
-		what = "saw the right to rent check"
-	}
-	b.step(e, a.Person, what+" on "+fact.On.Long())
-	return ""
-}
-
-func (c RentCheck) Maker() string {
-	if c.Agent {
-		return "the host’s agent"
-	}
-	return "the host"
-}
-
-// seeRightToRent records that somebody saw a check. If they are the landlord, it counts for the first adult. Directly
-// after a RightToRentChecked it only repeats that for older versions.
-func (f *roomFold) seeRightToRent(e *Entry, b *Booking, a Actor, fact *RightToRentSeen) string {
-	switch {
-	case fact.By.IsZero() || fact.By != a.Person && fact.By != f.room.Facts.Host, !fact.On.Valid() || fact.On > e.Clock.Instant().Date():
-		return "invalid"
-	case b.State == StateDraft:
-		return "not_accepted"
-	case len(b.RightToRent) >= MaxRTRSeen:
-		return "full"
-	}
-	b.RightToRent = append(b.RightToRent, *fact)
-	before := Ref{Device: e.Ref.Device, Seq: e.Ref.Seq - 1}
-	if slices.ContainsFunc(b.Checks, func(c RentCheck) bool { return c.Ref == before && c.On == fact.On }) {
-		return ""
-	}
-	if f.room.IsLandlord(f.sys, fact.By, a, e.Date()) {
-		b.Checks = append(b.Checks, RentCheck{Ref: e.Ref, Adult: 1, On: fact.On, By: fact.By})
-	}
-	b.step(e, fact.By, "saw the right to rent check on "+fact.On.Long())
-	return ""
-}
-
-// IsLandlord reports whether by, who is the actor or the host, lets the room.
-func (r *Room) IsLandlord(sys *System, by ID, a Actor, on Date) bool {
-	return by == r.Facts.Host || r.Facts.Supply != SupplyHome && r.MayAnswer(sys, a, on)
-}
-
 // LateNights are nights that were recorded after they had passed. A report made in between lacks them.
 type LateNights struct {
 	Range
@@ -472,16 +348,8 @@ func LateAfterChange(late []LateNights, was, stay Range, today Date) []LateNight
 			kept = append(kept, l)
 		}
 	}
-	for _, added := range SubtractRanges([]Range{Some(Range{stay.From, min(stay.To, today)})}, []Range{was}) {
+	for _, added := range SubtractRanges([]Range{RangeOrZero(Range{stay.From, min(stay.To, today)})}, []Range{was}) {
 		kept = append(kept, LateNights{added, today})
 	}
 	return kept
-}
-
-// Some returns the range, or the zero range where it holds no night.
-func Some(r Range) Range {
-	if r.Nights() <= 0 {
-		return Range{}
-	}
-	return r
 }

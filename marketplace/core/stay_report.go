@@ -9,7 +9,7 @@ type StayReport struct {
 	End    BookingState // cancelled or a no-show, if the guest never came
 }
 
-// stayReports are the latest reports that nobody has withdrawn or overruled. They change no nights: see [bookings.BookingDispute].
+// stayReports are the latest reports that nobody has withdrawn or overruled. They change no nights: see [bookings.DisputeOf].
 type stayReports struct {
 	Came, Left StayReport
 	assumed    Date // see [ArrivalAssumed]

@@ -26,16 +26,16 @@ type System struct {
 	Candidates map[DeviceID]bool   // devices whose first entry could still admit them
 	invited    map[Ref]ID          // the person whom each invitation in effect is for
 
-	withdrawn     map[Ref]bool            // invitations that nobody can use any more
-	ended         map[DeviceID]bool       // revoked by version 1: no successor that comes later in the order
-	spared        map[DeviceID][]DeviceID // revoked by version 2: the successors that stay, by their ids
-	DisownedInner map[DeviceID]DeviceID   // successors excluded by that, with their predecessors
+	withdrawn map[Ref]bool            // invitations that nobody can use any more
+	ended     map[DeviceID]bool       // revoked by version 1: no successor that comes later in the order
+	spared    map[DeviceID][]DeviceID // revoked by version 2: the successors that stay, by their ids
+	Excluded  map[DeviceID]DeviceID   // successors excluded by that, with their predecessors
 
-	RemovalsInner []Removal           // in the order of their entries
-	reaches       map[DeviceID]uint64 // how far removed devices' logs count, except for membership
-	NodesInner    []Node              // each node's latest announcement, sorted by id
-	Named         []NamedNode         // in the order of their entries
-	Ready         []DeviceID          // see NodeReady
+	RemovalLog     []Removal           // in the order of their entries
+	reaches        map[DeviceID]uint64 // how far removed devices' logs count, except for membership
+	NodesAnnounced []Node              // each node's latest announcement, sorted by id
+	NodesNamed     []NamedNode         // in the order of their entries
+	NodesReady     []DeviceID          // see NodeReady
 }
 
 // Person is a member: somebody on the staff of one organisation, with roles there.
@@ -352,11 +352,19 @@ func (s *System) announceNode(e *Entry) judgement {
 		return judgement{outcome, why}
 	}
 	now := Node{Device: e.Ref.Device, Placed: e.Ref, At: e.Clock.Instant()}
-	at, known := slices.BinarySearchFunc(s.NodesInner, now, func(a, b Node) int { return CompareDevices(a.Device, b.Device) })
+	at, known := slices.BinarySearchFunc(s.NodesAnnounced, now, func(a, b Node) int { return CompareDevices(a.Device, b.Device) })
 	if known {
-		s.NodesInner[at] = now
+		s.NodesAnnounced[at] = now
 	} else {
-		s.NodesInner = slices.Insert(s.NodesInner, at, now)
+		s.NodesAnnounced = slices.Insert(s.NodesAnnounced, at, now)
 	}
 	return judgement{Applied, ""}
+}
+
+// Actor is the person using a device, according to the membership entries.
+type Actor struct {
+	Device DeviceID
+	Person ID
+	Org    string
+	Roles  Roles
 }

@@ -6,7 +6,7 @@ import (
 
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
-	"settle.example/settle/marketplace/query"
+	"settle.example/settle/marketplace/computer"
 	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/volunteers"
 	"settle.example/settle/marketplace/volunteers/match"
@@ -26,7 +26,7 @@ func TestWhatAnOwnerIsToldOfTheClock(t *testing.T) {
 		"one against one":    {[]time.Duration{-72 * h}, "The time on this computer is 3 days behind the time on another computer. Check which one is correct.", true},
 		"the other is wrong": {[]time.Duration{0, 20 * h}, "", false},
 	} {
-		off := query.JudgeClock(c.ahead)
+		off := computer.JudgeClock(c.ahead)
 		if off.Sentence() != c.told || off.Endangers(bookings.AcceptBooking{}) != c.asks || off.Endangers(rooms.AddHome{}) {
 			t.Errorf("%s: %q", name, off.Sentence())
 		}
@@ -34,7 +34,7 @@ func TestWhatAnOwnerIsToldOfTheClock(t *testing.T) {
 }
 
 func TestAWrongClockEndangersTheCommandsThatButtonsSend(t *testing.T) {
-	off := query.ClockOff{Ahead: -20 * time.Hour}
+	off := computer.ClockOff{Ahead: -20 * time.Hour}
 	for _, c := range []command.Command{
 		volunteers.AcceptPairing{}, bookings.AcceptExpired{}, bookings.CallHosts{}, bookings.CorrectBooking{}, match.AskInTurn{},
 	} {

@@ -120,16 +120,6 @@ func (f *SystemFold) With(entries []*Entry, v Verifier) (*SystemFold, bool) {
 	return &x.SystemFold, true
 }
 
-func CompareEntries(a, b *Entry) int {
-	switch {
-	case a.Before(b):
-		return -1
-	case b.Before(a):
-		return 1
-	}
-	return 0
-}
-
 // extension is a SystemFold that is being made. It shares each map and list with the old one until it writes to it.
 type extension struct {
 	SystemFold

@@ -132,7 +132,7 @@ func (f *systemFold) round() {
 			}
 			continue
 		}
-		outcome, why := f.Apply(e)
+		outcome, why := f.apply(e)
 		f.outcomes[i] = judgement{outcome, why}
 		if e.Ref.Seq == 1 && (why != "proof" && why != "expired" && why != "other_system" && why != "misplaced") {
 			f.cur.Candidates[e.Ref.Device] = true
@@ -141,7 +141,7 @@ func (f *systemFold) round() {
 	f.cur.close()
 }
 
-func (f *systemFold) Apply(e *Entry) (Outcome, string) {
+func (f *systemFold) apply(e *Entry) (Outcome, string) {
 	switch {
 	case e.Fact == nil:
 		return Unreadable, "newer"
@@ -189,7 +189,7 @@ func (f *systemFold) Apply(e *Entry) (Outcome, string) {
 	case *NodeNamed:
 		return f.cur.nameNode(e, actor, fact)
 	case *NodeReady:
-		f.cur.Ready = append(f.cur.Ready, e.Ref.Device)
+		f.cur.NodesReady = append(f.cur.NodesReady, e.Ref.Device)
 		return Applied, ""
 	case *CapServiced:
 		return f.cur.serviceCap(actor, fact)
@@ -297,7 +297,7 @@ func newSystem(n systemSizes) *System {
 		Candidates: make(map[DeviceID]bool, n.devices), invited: make(map[Ref]ID, n.invitations),
 		cuts: make(map[DeviceID]uint64, n.revocations), spared: make(map[DeviceID][]DeviceID, n.revocations),
 		left: map[DeviceID]bool{}, refused: map[DeviceID]bool{}, withdrawn: map[Ref]bool{},
-		ended: map[DeviceID]bool{}, DisownedInner: map[DeviceID]DeviceID{},
+		ended: map[DeviceID]bool{}, Excluded: map[DeviceID]DeviceID{},
 	}
 }
 

@@ -47,7 +47,7 @@ func TestSystemEntriesNeedAuthority(t *testing.T) {
 			w := markettest.NewWorld(t)
 			d := w.Join("Tom Price", "RXX", c.roles)
 			ref := d.Write(core.Draft{Subject: w.System().ID, Fact: c.fact})[0]
-			if got := fixture.SystemVerdict(w, w.System().ID, ref); got != c.want {
+			if got := fixture.WhyNotInEffect(w, w.System().ID, ref); got != c.want {
 				t.Errorf("the verdict is %q, not %q", got, c.want)
 			}
 			w.CheckRefold(1, 2)
@@ -63,7 +63,7 @@ func TestPersonRingIsTheirOwn(t *testing.T) {
 		return d.Write(core.Draft{Subject: w.System().ID, Fact: &core.RingMade{For: audience, Recipient: [32]byte{key}, Replaces: replaces}})[0]
 	}
 	first := made(host, 1, core.ID{})
-	if got := fixture.SystemVerdict(w, w.System().ID, made(other, 2, core.ID{})); got != "not_allowed" {
+	if got := fixture.WhyNotInEffect(w, w.System().ID, made(other, 2, core.ID{})); got != "not_allowed" {
 		t.Errorf("another person made the ring: %q", got)
 	}
 	made(host.Second(), 3, core.SubjectOf(first))
@@ -98,7 +98,7 @@ func TestRevocation(t *testing.T) {
 	if sys.Persons[core.PersonOf(good)] == nil || sys.Persons[core.PersonOf(bad)] != nil {
 		t.Errorf("what the device wrote up to its last good entry should stand, and nothing later")
 	}
-	if got := fixture.SystemVerdict(w, sys.ID, theft); got != "revoked" {
+	if got := fixture.WhyNotInEffect(w, sys.ID, theft); got != "revoked" {
 		t.Errorf("the revocation by the lost device is %q", got)
 	}
 	if standing, _ := sys.StandingOf(core.Ref{Device: thief.ID, Seq: 1}); standing != core.StandingMember {
@@ -126,7 +126,7 @@ func TestRevokedDeviceHasNoSuccessor(t *testing.T) {
 }
 
 func TestRootAdmits(t *testing.T) {
-	w := markettest.NewWorldWith(t, markettest.Options{Founding: func(f *rooms.Founding) { f.Roots = [][32]byte{{7}} }})
+	w := markettest.NewWorldWith(t, markettest.Options{Founding: func(f *rooms.SystemFounding) { f.Roots = [][32]byte{{7}} }})
 	d := w.Stranger(&core.MemberJoined{Proof: core.ProofRoot, Person: w.Founder.Person})
 	a, ok := w.System().ActorOf(d.ID) // admitted by a root key
 	expect.Equal(t, ok, true)

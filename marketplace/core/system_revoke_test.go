@@ -20,15 +20,15 @@ func TestRevokeDevice(t *testing.T) {
 	head := lead.View().Head(lead.ID)
 	tooMany, none := head+1, uint64(0)
 	_, err := other.Try(members.RevokeDevice{Device: lead.ID})
-	fixture.Sentence(t, err, core.NotAllowed, "Only a Settle registrar (who manages access) or a coordinator")
+	fixture.ExpectError(t, err, core.NotAllowed, "Only a Settle registrar (who manages access) or a coordinator")
 	_, err = w.Founder.Try(members.RevokeDevice{Device: core.DeviceID{9}})
-	fixture.Sentence(t, err, core.NotFound, "has not joined this system")
+	fixture.ExpectError(t, err, core.NotFound, "has not joined this system")
 	_, err = w.Founder.Try(members.RevokeDevice{Device: w.Founder.ID})
-	fixture.Sentence(t, err, core.Refused, "no other computer belongs to a Settle registrar")
+	fixture.ExpectError(t, err, core.Refused, "no other computer belongs to a Settle registrar")
 	_, err = w.Founder.Try(members.RevokeDevice{Device: lead.ID, LastGood: &tooMany})
-	fixture.Sentence(t, err, core.Invalid, "Enter that number or a lower one")
+	fixture.ExpectError(t, err, core.Invalid, "Enter that number or a lower one")
 	_, err = lead.Try(members.RevokeDevice{Device: lead.ID, LastGood: &none})
-	fixture.Sentence(t, err, core.Refused, "Use a different computer")
+	fixture.ExpectError(t, err, core.Refused, "Use a different computer")
 	laptop.Do(members.RevokeDevice{Device: lead.ID, Reason: core.ReasonOther}) // their own, lost
 	d := w.System().Devices[lead.ID]
 	expect.NotEqual(t, d, nil)
@@ -69,7 +69,7 @@ func TestInvitationUsedTwice(t *testing.T) {
 		t.Errorf("used once it is %v", state())
 	}
 	_, err := w.Founder.Try(members.ChooseInvitee{Device: first.ID})
-	fixture.Sentence(t, err, core.Refused, "do not need to choose")
+	fixture.ExpectError(t, err, core.Refused, "do not need to choose")
 	again := *join
 	second := w.Stranger(&again)
 	third := w.Stranger(&again)
@@ -82,7 +82,7 @@ func TestInvitationUsedTwice(t *testing.T) {
 		t.Errorf("used more than once it is %v", state())
 	}
 	_, err = w.Join("Eve", "RA2", core.RoleHost).Try(members.ChooseInvitee{Device: second.ID})
-	fixture.Sentence(t, err, core.NotAllowed, "can confirm which computer the invitation was meant for")
+	fixture.ExpectError(t, err, core.NotAllowed, "can confirm which computer the invitation was meant for")
 	w.Founder.Do(members.ChooseInvitee{Device: second.ID})
 	if a, ok := w.System().ActorOf(second.ID); !ok || a.Org != "RXX" {
 		t.Error("the one chosen is not in")

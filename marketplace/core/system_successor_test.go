@@ -74,7 +74,7 @@ func TestRevokingSparesTheSuccessorsThatAreKnown(t *testing.T) {
 		t.Errorf("disowned are %v", got)
 	}
 	_, err := w.Join("Eve", "RA2", core.RoleHost).Try(members.ChooseInvitee{Device: second.ID})
-	fixture.Sentence(t, err, core.NotAllowed, "can confirm which computer the invitation was meant for")
+	fixture.ExpectError(t, err, core.NotAllowed, "can confirm which computer the invitation was meant for")
 	w.Founder.Do(members.ChooseInvitee{Device: second.ID})
 	if !isIn(w, second) || len(w.System().Disowned()) != 0 || len(w.Verdicts(arrival)) != 0 {
 		t.Error("let in all the same, it is not in")
@@ -153,7 +153,7 @@ func TestSuccessorsFoldAlike(t *testing.T) {
 		sys := w.System()
 		for _, e := range w.Written() {
 			m, ok := e.Entry.Fact.(*core.MemberRevokedV2)
-			if why := fixture.SystemVerdict(w, sys.ID, e.Entry.Ref); !ok || why != "" {
+			if why := fixture.WhyNotInEffect(w, sys.ID, e.Entry.Ref); !ok || why != "" {
 				continue
 			}
 			for _, id := range sys.SuccessorsOf(m.Device) {

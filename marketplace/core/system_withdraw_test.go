@@ -41,15 +41,15 @@ func TestWithdrawInvitation(t *testing.T) {
 	lead := w.Join("Ann Lee", "RXX", core.RoleLead)
 	ref := invitation(w, core.RoleHost)
 	_, err := lead.Try(members.WithdrawInvitation{Invitation: ref})
-	fixture.Sentence(t, err, core.NotAllowed, "Only a Settle registrar (who manages access) or a coordinator")
+	fixture.ExpectError(t, err, core.NotAllowed, "Only a Settle registrar (who manages access) or a coordinator")
 	_, err = w.Founder.Try(members.WithdrawInvitation{Invitation: core.Ref{Device: lead.ID, Seq: 9}})
-	fixture.Sentence(t, err, core.NotFound, "cannot find this invitation")
+	fixture.ExpectError(t, err, core.NotFound, "cannot find this invitation")
 	w.Founder.Do(members.WithdrawInvitation{Invitation: ref})
 	if got := stateOf(t, w, ref); got != core.InvitationWithdrawn || got.String() != "withdrawn" {
 		t.Errorf("it is %v", got)
 	}
 	_, err = w.Founder.Try(members.WithdrawInvitation{Invitation: ref})
-	fixture.Sentence(t, err, core.Refused, "has already been withdrawn")
+	fixture.ExpectError(t, err, core.Refused, "has already been withdrawn")
 	if d := w.Stranger(uses(ref)); isIn(w, d) || stateOf(t, w, ref) != core.InvitationWithdrawn {
 		t.Error("a withdrawn invitation let somebody in")
 	}
@@ -60,7 +60,7 @@ func TestWithdrawInvitation(t *testing.T) {
 	used := w.Founder.Do(members.InvitePerson{Name: "Ola Berg", Org: "RXX", Roles: core.RoleHost, Key: [32]byte{2}}).Refs[0]
 	w.Stranger(uses(used))
 	_, err = w.Founder.Try(members.WithdrawInvitation{Invitation: used})
-	fixture.Sentence(t, err, core.Refused, "has already been used")
+	fixture.ExpectError(t, err, core.Refused, "has already been used")
 	w.Stranger(uses(used))
 	w.Founder.Do(members.WithdrawInvitation{Invitation: used}) // used twice, and nobody chosen
 	if got := stateOf(t, w, used); got != core.InvitationWithdrawn {
@@ -96,13 +96,13 @@ func TestAWithdrawalBeatsAUseThatItDoesNotKnow(t *testing.T) {
 	w.CheckRefold(1, 10)
 
 	_, err := w.Join("Eve", "RA2", core.RoleHost).Try(members.ChooseInvitee{Device: joined.ID})
-	fixture.Sentence(t, err, core.NotAllowed, "can confirm which computer the invitation was meant for")
+	fixture.ExpectError(t, err, core.NotAllowed, "can confirm which computer the invitation was meant for")
 	w.Founder.Do(members.ChooseInvitee{Device: joined.ID})
 	if !isIn(w, joined) || !isIn(w, second) || stateOf(t, w, ref) != core.InvitationUsed || len(w.Verdicts(home)) != 0 {
 		t.Error("the one that was let in all the same is not in")
 	}
 	_, err = w.Founder.Try(members.ChooseInvitee{Device: joined.ID})
-	fixture.Sentence(t, err, core.Refused, "do not need to choose")
+	fixture.ExpectError(t, err, core.Refused, "do not need to choose")
 
 	third := w.Stranger(uses(ref))
 	if !isIn(w, joined) || isIn(w, third) {
@@ -158,7 +158,7 @@ func TestAWithdrawalByWhomItConcerns(t *testing.T) {
 		t.Run(c.name, func(t *testing.T) {
 			w := markettest.NewWorld(t)
 			ref := w.Founder.Write(core.Draft{Subject: w.System().ID, Fact: c.fact(w, invitation(w, core.RoleHost))})[0]
-			if got := fixture.SystemVerdict(w, w.System().ID, ref); got != c.want {
+			if got := fixture.WhyNotInEffect(w, w.System().ID, ref); got != c.want {
 				t.Errorf("the verdict is %q, not %q", got, c.want)
 			}
 		})

@@ -92,8 +92,8 @@ func (t *thread) apply(l *Line) {
 	}
 }
 
-// Book is lines arranged for looking up. It never changes, so queries can share it.
-type Book struct {
+// notebook is lines arranged for looking up. It never changes, so queries can share it.
+type notebook struct {
 	Lines []*Line // oldest first
 
 	byID      map[core.ID]*thread
@@ -103,23 +103,23 @@ type Book struct {
 }
 
 // bookOf arranges a diary's lines only once, because the store gives every query the same diary until a note changes.
-func bookOf(notes *command.Diary) *Book {
-	if book, arranged := notes.Book.Load().(*Book); arranged {
+func bookOf(notes *command.Diary) *notebook {
+	if book, arranged := notes.Book.Load().(*notebook); arranged {
 		return book
 	}
 	lines := make([]*Line, len(notes.Lines))
 	for i, l := range notes.Lines {
 		lines[i] = (*Line)(l)
 	}
-	book := NewBook(lines)
+	book := newNotebook(lines)
 	notes.Book.Store(book)
 	return book
 }
 
-// NewBook sorts the lines. It ignores a change whose note is missing or belongs to another trust.
-func NewBook(lines []*Line) *Book {
+// newNotebook sorts the lines. It ignores a change whose note is missing or belongs to another trust.
+func newNotebook(lines []*Line) *notebook {
 	slices.SortFunc(lines, oldestFirst)
-	b := &Book{Lines: lines, byID: map[core.ID]*thread{}, byRecord: map[core.ID][]*thread{}}
+	b := &notebook{Lines: lines, byID: map[core.ID]*thread{}, byRecord: map[core.ID][]*thread{}}
 	inTurn := slices.Clone(lines)
 	slices.SortStableFunc(inTurn, func(x, y *Line) int { return cmp.Compare(x.turn(), y.turn()) })
 	for _, l := range inTurn {
@@ -144,7 +144,7 @@ func NewBook(lines []*Line) *Book {
 }
 
 // copiesOf returns a thread with any others for its email or list, which 2 leads may have imported before they shared.
-func (b *Book) copiesOf(t *thread) []*thread {
+func (b *notebook) copiesOf(t *thread) []*thread {
 	digest, listed := t.Fields[fieldDigest], t.Fields[fieldListed]
 	if digest+listed == "" {
 		return []*thread{t}
@@ -159,7 +159,7 @@ func oldestFirst(x, y *Line) int {
 }
 
 // about returns the threads on some records, newest first.
-func (b *Book) about(records []core.ID) (all []*thread) {
+func (b *notebook) about(records []core.ID) (all []*thread) {
 	for _, id := range records {
 		all = append(all, b.byRecord[id]...)
 	}

@@ -13,7 +13,7 @@ func TestChangesMadeOfflineAllCount(t *testing.T) {
 	line := func(n byte, org string, content fields) *Line {
 		return &Line{Entry: &core.Entry{Subject: core.ID{n}, Clock: core.Clock(n)}, Org: org, Fields: content}
 	}
-	book := NewBook([]*Line{
+	book := newNotebook([]*Line{
 		line(4, "RTK", fields{fieldNote: note.String(), fieldDone: "true"}),
 		line(3, "RA2", fields{fieldNote: note.String(), fieldOwner: owner.String()}),
 		line(2, "RA2", fields{fieldNote: note.String(), fieldDue: "2037-03-07", fieldTurn: "1"}),
@@ -38,7 +38,7 @@ func TestCopiesOfAnEmailAreDoneAndReopenedTogether(t *testing.T) {
 	write := func(content fields) []*thread {
 		n := byte(len(lines) + 1)
 		lines = append(lines, &Line{Entry: &core.Entry{Subject: core.ID{n}, Clock: core.Clock(n)}, Fields: content})
-		return NewBook(lines).reminders
+		return newNotebook(lines).reminders
 	}
 	email := func(digest string) fields {
 		return fields{fieldText: "The boiler", fieldDue: "2037-03-05", fieldDigest: digest}

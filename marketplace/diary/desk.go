@@ -44,13 +44,13 @@ func (d *desk) found(err error) bool {
 	return err == nil
 }
 
-func (d *desk) book() *Book {
+func (d *desk) book() *notebook {
 	if !d.me.Roles.Has(staffRoles) {
-		return &Book{}
+		return &notebook{}
 	}
 	notes, err := d.index.Diary()
 	if !d.found(err) {
-		return &Book{}
+		return &notebook{}
 	}
 	return bookOf(notes)
 }

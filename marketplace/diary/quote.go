@@ -30,7 +30,7 @@ func (d *desk) hostOf(id core.ID) *subject {
 }
 
 // threadsAbout includes the notes from before a host was a member.
-func (d *desk) threadsAbout(book *Book, s *subject) []*thread {
+func (d *desk) threadsAbout(book *notebook, s *subject) []*thread {
 	if s.guest != nil || len(s.records) == 0 || !book.hasQuotes {
 		return book.about(s.records)
 	}

@@ -1,91 +1,9 @@
 package guests
 
 import (
-	"slices"
-	"strconv"
-	"strings"
-
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 )
-
-// PersonalOf reads a [core.Personal] from opened fields.
-func PersonalOf(fields map[core.Field]string) core.Personal {
-	var p core.Personal
-	for _, f := range p.Texts() {
-		*f.Text = fields[f.Field]
-	}
-	return p
-}
-
-// Fields checks a guest's details, and returns them as fields to seal.
-func Fields(p core.Personal) (map[core.Field]string, error) {
-	var texts []command.FieldText
-	for _, f := range p.Texts() {
-		texts = append(texts, command.FieldText{f.Name, *f.Text, f.Most, f.Field})
-	}
-	fields, err := command.TidyAll(texts...)
-	if err == nil {
-		// Always present, so that readers can distinguish an empty part from one that they cannot open.
-		fields[core.FieldGivenName] += ""
-	}
-	return fields, err
-}
-
-// Private returns the private part of an arrival: the alias for all, the rest for the leads of its organisation.
-func Private(f *core.ArrivalFacts, alias string, fields map[core.Field]string) core.Private {
-	return core.Private{
-		Text: map[core.Field]string{core.FieldAlias: alias},
-		Seal: []core.Seal{{
-			Class:  core.ClassB,
-			To:     []core.Audience{{Ring: core.RingLeads, Org: f.Org}, {Ring: core.RingRecovery, Org: f.Org}},
-			Fields: fields,
-		}},
-	}
-}
-
-// Field returns needs as they are stored in [core.FieldNeeds].
-func Field(n core.Needs) string { return strconv.Itoa(int(n)) }
-
-// Seal moves the sensitive facts into fields and returns the rest. plain and opened are the previous record. Unchanged
-// values stay where they are, even unsealed: moving one would count as an edit and could undo a colleague's.
-func Seal(f core.ArrivalFacts, fields map[core.Field]string, plain core.ArrivalFacts, opened map[core.Field]string) core.ArrivalFacts {
-	was := plain.Unsealed(opened)
-	for _, field := range []core.Field{core.FieldNeeds, core.FieldLanguages, core.FieldRoute} {
-		if text, ok := opened[field]; ok {
-			fields[field] = text
-		}
-	}
-	if f.Needs != was.Needs {
-		plain.Needs, fields[core.FieldNeeds] = 0, Field(f.Needs)
-	}
-	if !slices.Equal(f.Languages, was.Languages) {
-		plain.Languages, fields[core.FieldLanguages] = nil, strings.Join(f.Languages, ",")
-	}
-	if refugee := f.Group == core.GroupRefugee; f.Route != was.Route || refugee != (was.Group == core.GroupRefugee) {
-		plain.Route, fields[core.FieldRoute] = core.RouteUnknown, strconv.Itoa(int(f.Route))
-		if refugee {
-			fields[core.FieldRoute] += " " + f.Group
-		}
-		if f.Route == core.RouteDomestic { // every computer works out who needs a pickup
-			plain.Route = f.Route
-		}
-	}
-	if f.Group != plain.Group {
-		f.Group = core.PlainGroup(f.Group)
-	}
-	f.Needs, f.Languages, f.Route = plain.Needs, plain.Languages, plain.Route
-	return f
-}
-
-// KeepSealed fills in the sealed values wherever f equals the plain facts.
-func KeepSealed(f *core.ArrivalFacts, plain core.ArrivalFacts, opened map[core.Field]string) {
-	whole := plain.Unsealed(opened)
-	f.Needs, f.Route, f.Group = core.Rebase(whole.Needs, plain.Needs, f.Needs), core.Rebase(whole.Route, plain.Route, f.Route), core.Rebase(whole.Group, plain.Group, f.Group)
-	if slices.Equal(f.Languages, plain.Languages) {
-		f.Languages = whole.Languages
-	}
-}
 
 // ArrivalFilter restricts a list of arrivals.
 type ArrivalFilter struct {
@@ -142,4 +60,45 @@ type ArrivalRow struct {
 
 	Traceable bool // see [bookings.TraceWarning]
 	Reported  bool // the reader can see an open safety incident about this guest
+}
+
+// ReopenArrival undoes [arrivals.CloseArrival].
+type ReopenArrival struct {
+	Arrival core.ID
+}
+
+// Decide implements [command.Command].
+func (c ReopenArrival) Decide(v command.View) ([]core.Draft, error) {
+	a, err := ArrivalToChange(v, c.Arrival)
+	if err != nil {
+		return nil, err
+	}
+	if !a.Closed {
+		return nil, core.Errorf(core.Refused, "This arrival’s record is already open.")
+	}
+	return []core.Draft{{Subject: a.ID, Fact: &core.ArrivalReopened{}}}, nil
+}
+
+// ArrivalToChange returns an arrival, if the actor may change it.
+func ArrivalToChange(v command.View, id core.ID) (*core.Arrival, error) {
+	a, err := v.Arrival(id)
+	if err != nil {
+		return nil, err
+	}
+	if !v.System().ActsFor(v.Actor(), a.Facts.Org, core.DateOf(v.Now())) {
+		return nil, core.Errorf(core.NotAllowed, "Only a lead at %s or a coordinator can change this arrival’s record.", command.OrgLabel(a.Facts.Org))
+	}
+	return a, nil
+}
+
+// RefuseClosed returns the refusal for a closed arrival, with a way to reopen it.
+func RefuseClosed(v command.View, a *core.Arrival) *core.Error {
+	return command.AttachWay(v, core.Errorf(core.Refused, "This arrival’s record is closed (%s). Reopen it first.", core.LowerFirst(a.Reason.Label())), command.Way{Label: "Reopen arrival", Do: ReopenArrival{Arrival: a.ID}})
+}
+
+// MovedGuest is a guest who is no longer at the organisation that made their booking.
+type MovedGuest struct {
+	Arrival core.ID
+	Org     string // where they are now
+	Mine    bool   // the user acts for Org
 }

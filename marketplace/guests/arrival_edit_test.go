@@ -69,9 +69,9 @@ func TestTwoLeadsOneArrival(t *testing.T) {
 			c.want(&wantFacts, &want)
 			two.Offline()
 			w.Later()
-			fixture.Edit(t, one, id, c.first)
+			fixture.EditArrival(t, one, id, c.first)
 			w.Later()
-			fixture.Edit(t, two, id, c.second)
+			fixture.EditArrival(t, two, id, c.second)
 			two.Online()
 
 			a := w.Arrival(id)
@@ -86,7 +86,7 @@ func TestTwoLeadsOneArrival(t *testing.T) {
 			w.CheckRefold(1, 8)
 
 			w.Later()
-			fixture.Edit(t, one, id, func(f *facts, _ *personal) { f.Nights++ })
+			fixture.EditArrival(t, one, id, func(f *facts, _ *personal) { f.Nights++ })
 			if a := w.Arrival(id); len(a.Apart) > 0 || fixture.PersonalOf(t, two, id) != want {
 				t.Errorf("whoever changes it having seen all leaves %+v apart", a.Apart)
 			}
@@ -102,7 +102,7 @@ func TestChangeByAnOlderVersion(t *testing.T) {
 	id := one.Arrival()
 	facts := w.Arrival(id).Facts
 	two.Offline()
-	fixture.Edit(t, one, id, func(f *core.ArrivalFacts, p *core.Personal) { f.Nights, p.Phone = 56, "+44 7700 900101" })
+	fixture.EditArrival(t, one, id, func(f *core.ArrivalFacts, p *core.Personal) { f.Nights, p.Phone = 56, "+44 7700 900101" })
 	w.Later()
 	old, err := arrivals.ChangeArrival{Arrival: id, Facts: facts, Personal: &core.Personal{Given: "Ada"}}.Decide(two.View())
 	if err != nil {
@@ -123,7 +123,7 @@ func TestEditBelongsToItsChange(t *testing.T) {
 	w.Later()
 	for name, by := range map[string]*markettest.Device{"misplaced": lead, "not_allowed": other} {
 		ref := by.Write(core.Draft{Fact: &core.RecordEdited{Of: id, Fields: []core.Field{core.FieldPhone}}})[0]
-		if got := fixture.SystemVerdict(w, id, ref); got != name {
+		if got := fixture.WhyNotInEffect(w, id, ref); got != name {
 			t.Errorf("the verdict is %q, not %q", got, name)
 		}
 	}
@@ -137,7 +137,7 @@ func TestFormThatWasOpen(t *testing.T) {
 	id := one.Arrival()
 	seen := arrivals.ArrivalSeen{Facts: w.Arrival(id).Facts, Personal: fixture.PersonalOf(t, one, id)}
 	w.Later()
-	fixture.Edit(t, two, id, func(f *core.ArrivalFacts, p *core.Personal) {
+	fixture.EditArrival(t, two, id, func(f *core.ArrivalFacts, p *core.Personal) {
 		f.Nights, f.Airport, p.Flight = 56, "LGW", "BA 078"
 	})
 	w.Later()
@@ -162,21 +162,21 @@ func TestWhoIsTold(t *testing.T) {
 	email := func(_ *core.ArrivalFacts, p *core.Personal) { p.Email += ".uk" }
 	for _, d := range []*markettest.Device{one, two, one} {
 		w.Later()
-		fixture.Edit(t, d, id, phone("+44 7700 90010"+d.Person.String()[:1]))
-		fixture.Edit(t, d, id, email)
+		fixture.EditArrival(t, d, id, phone("+44 7700 90010"+d.Person.String()[:1]))
+		fixture.EditArrival(t, d, id, email)
 	}
 	expect.Len(t, w.Arrival(id).Replaced, 0)
 	two.Offline()
 	w.Later()
-	fixture.Edit(t, one, id, phone("+44 7700 900111"))
-	fixture.Edit(t, one, id, email)
+	fixture.EditArrival(t, one, id, phone("+44 7700 900111"))
+	fixture.EditArrival(t, one, id, email)
 	w.Later()
-	fixture.Edit(t, two, id, func(f *core.ArrivalFacts, p *core.Personal) {
+	fixture.EditArrival(t, two, id, func(f *core.ArrivalFacts, p *core.Personal) {
 		f.Nights, p.Phone, p.Flight = 70, "+44 7700 900112", "BA 078"
 	})
 	two.Online()
 	w.Later()
-	fixture.Edit(t, one, id, phone("+44 7700 900113"))
+	fixture.EditArrival(t, one, id, phone("+44 7700 900113"))
 	got := w.Arrival(id).Replaced
 	expect.Len(t, got, 1)
 	expect.Equal(t, got[0].Whose, one.Person)
@@ -201,7 +201,7 @@ func TestAFormMergesTheLandingDateAndTimeSeparately(t *testing.T) {
 		w := markettest.NewWorld(t)
 		id := w.Founder.Arrival(func(c *arrivals.RecordArrival) { c.Facts.At = at(2, 3, 7) })
 		seen := arrivals.ArrivalSeen{Facts: w.Arrival(id).Facts}
-		fixture.Edit(t, w.Founder, id, func(f *core.ArrivalFacts, _ *core.Personal) { f.At = c.theirs })
+		fixture.EditArrival(t, w.Founder, id, func(f *core.ArrivalFacts, _ *core.Personal) { f.At = c.theirs })
 		facts := seen.Facts
 		facts.At = c.entered
 		w.Founder.Do(arrivals.ChangeArrival{Arrival: id, Facts: facts, Was: &seen})

@@ -59,7 +59,7 @@ func TestSensitiveFactsStaySealedAndWhole(t *testing.T) {
 			return d.Do(amend.SamePerson{Arrival: a, Other: twin}).Subjects[0]
 		}, stands},
 		"taken away": {func(t *testing.T, d lead, a id, _ facts) id {
-			fixture.Edit(t, d, a, func(f *facts, _ *core.Personal) { f.Needs, f.Languages, f.Route, f.Group = 0, nil, 0, "other" })
+			fixture.EditArrival(t, d, a, func(f *facts, _ *core.Personal) { f.Needs, f.Languages, f.Route, f.Group = 0, nil, 0, "other" })
 			return a
 		}, "[] [] unknown other"},
 	} {

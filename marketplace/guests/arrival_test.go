@@ -157,7 +157,7 @@ func TestArrivalFoldChecksAuthority(t *testing.T) {
 		t.Run(c.name, func(t *testing.T) {
 			w.Later()
 			ref := c.by.Write(core.Draft{Subject: id, Fact: c.fact})[0]
-			if got := fixture.SystemVerdict(w, id, ref); got != c.want {
+			if got := fixture.WhyNotInEffect(w, id, ref); got != c.want {
 				t.Errorf("the verdict is %q", got)
 			}
 		})

@@ -47,7 +47,7 @@ type Plan struct {
 	Arrival *core.Arrival
 	Beds    []command.PlannedBed
 	Pickups []core.PlannedPickup
-	Need
+	BedNeed
 }
 
 // Spans splits time at the deadlines, so that no agreement changes within a span.
@@ -279,8 +279,8 @@ func NightOf(at core.Instant) core.Date {
 	return at.Date()
 }
 
-// Need is the nights on which a guest needs a bed.
-type Need struct {
+// BedNeed is the nights on which a guest needs a bed.
+type BedNeed struct {
 	Wanted   core.Range
 	HomeFrom core.Date // the first night in their own home, or zero
 	LostFrom core.Date // the first night without a home that fell through, or zero

@@ -9,9 +9,6 @@ import (
 	"settle.example/settle/marketplace/core"
 )
 
-// SameTrip is how close in time 2 of a volunteer's pickups must be to share a car.
-const SameTrip = Clash
-
 // declined returns the request that a host last declined for the missing nights, unless another host has been asked since.
 func (p *Plan) declined(missing core.Range) (about core.ID) {
 	var last core.Instant
@@ -33,7 +30,7 @@ func (p *Plan) replacedBeds(s core.Span) (all []command.Gap) {
 	for _, b := range p.Beds {
 		nights := core.Range{b.Dates.From, b.Dates.From}
 		for _, x := range p.Arrival.Arranged {
-			if Replaces(x, core.Range{b.Dates.From, b.Dates.From + 1}) {
+			if ReplacesBed(x, core.Range{b.Dates.From, b.Dates.From + 1}) {
 				nights.To = max(nights.To, min(x.Days.To, b.Dates.To))
 			}
 		}
@@ -48,8 +45,8 @@ func (p *Plan) replacedBeds(s core.Span) (all []command.Gap) {
 	return all
 }
 
-// Replaces reports whether a bed arranged outside Settle covers all the nights.
-func Replaces(a core.Arrangement, nights core.Range) bool {
+// ReplacesBed reports whether a bed arranged outside Settle covers all the nights.
+func ReplacesBed(a core.Arrangement, nights core.Range) bool {
 	return a.Gap == core.GapBed && a.Days.Clip(nights) == nights
 }
 
@@ -111,65 +108,27 @@ func (s Shortfall) Affected(v command.View, b *core.Booking) (all []core.ID, _ e
 	return all, nil
 }
 
-// NeedsNow returns a guest's present needs, as far as this computer can read them.
-func NeedsNow(v command.View, arrival core.ID) (core.Needs, error) {
-	a, err := v.Arrival(arrival)
-	if err != nil {
-		return 0, err
-	}
-	opened, err := a.Opened(v.Opened)
-	return a.Facts.Unsealed(opened).Needs, err
-}
-
-// BookingNeedsNow returns the needs of all a booking's guests, as far as this computer can read them.
-func BookingNeedsNow(v command.View, b *core.Booking) (all core.Needs, err error) {
-	for _, id := range b.Guests() {
-		needs, err := NeedsNow(v, id)
-		if command.UnlessMissing(err) != nil {
-			return 0, err
-		}
-		all |= needs
-	}
-	return all, nil
-}
-
 // Gap returns the shortfall as a gap of a booking. Its Kind is zero if the room still fits.
 func (s Shortfall) Gap(b *core.Booking) command.Gap {
 	switch {
 	case s.TooSmall:
-		return Misfit(command.CauseTooSmall, b.ID, b.Dates, core.StartOf(b.Dates.To))
+		return MisfitGap(command.CauseTooSmall, b.ID, b.Dates, core.StartOf(b.Dates.To))
 	case s.Needs != 0:
-		return Misfit(command.CauseNeeds, b.ID, b.Dates, core.StartOf(b.Dates.To))
+		return MisfitGap(command.CauseNeeds, b.ID, b.Dates, core.StartOf(b.Dates.To))
 	}
 	return command.Gap{}
 }
 
-// Misfit returns the gap for an arrangement that no longer fits. Where every computer can tell, [arrivals.GapsOf]
+// MisfitGap returns the gap for an arrangement that no longer fits. Where every computer can tell, [arrivals.GapsOf]
 // includes it. Needs and family size are encrypted and days away are a statement, so the gaps that depend on those are
 // worked out when read.
-func Misfit(cause command.GapCause, about core.ID, nights core.Range, until core.Instant) command.Gap {
+func MisfitGap(cause command.GapCause, about core.ID, nights core.Range, until core.Instant) command.Gap {
 	during := core.Span{math.MinInt64, until}
 	return command.Gap{Kind: core.GapMisfit, Cause: cause, About: about, Nights: nights, Holds: during, Shows: during}
 }
 
-// OtherPassengers counts the people who share the car of a pickup, with their families where this computer can read them.
-func OtherPassengers(v command.View, o *core.Offer, p *core.Pairing) (n int, _ error) {
-	for _, other := range o.Pairings {
-		apart := other.Facts.At - p.Facts.At
-		if other.State != core.PairingAccepted || other.Facts.Arrival == p.Facts.Arrival || max(apart, -apart) >= SameTrip {
-			continue
-		}
-		needs, err := NeedsNow(v, other.Facts.Arrival)
-		if command.UnlessMissing(err) != nil {
-			return 0, err
-		}
-		n += needs.Heads(1)
-	}
-	return n, nil
-}
-
-// RefuseKeeping refuses a room that would still be missing from the guest's plan.
-func RefuseKeeping(v command.View, r *core.Room, b *core.Booking) error {
+// RefuseKeepingRoom refuses a room that would still be missing from the guest's plan.
+func RefuseKeepingRoom(v command.View, r *core.Room, b *core.Booking) error {
 	c, err := command.RoomClearance(v, r)
 	switch out := BedOf(r, v.System(), b).Out; {
 	case err != nil:
@@ -182,6 +141,3 @@ func RefuseKeeping(v command.View, r *core.Room, b *core.Booking) error {
 	}
 	return nil
 }
-
-// Clash is the minimum time between two one-off pairings that share a slot.
-const Clash = core.Instant(4 * 60 * 60)

@@ -67,7 +67,7 @@ func (p *Plan) Elsewhere(h *core.PlannedPickup) bool {
 	case core.MayLackTime(p.Arrival.Facts.At):
 		return h.At.Date() != p.Arrival.Facts.At.Date()
 	case since.IsZero():
-		return max(after, -after) > Clash
+		return max(after, -after) > PairingsApart
 	case h.Asked <= since:
 		return max(after, -after) > landingTolerance
 	}
@@ -81,3 +81,25 @@ func MissesLanding(pickup, lands core.Instant) bool {
 	}
 	return pickup-lands < -landingTolerance || pickup-lands > pickupWindow
 }
+
+// SameTrip is how close in time 2 of a volunteer's pickups must be to share a car.
+const SameTrip = PairingsApart
+
+// OtherPassengers counts the people who share the car of a pickup, with their families where this computer can read them.
+func OtherPassengers(v command.View, o *core.Offer, p *core.Pairing) (n int, _ error) {
+	for _, other := range o.Pairings {
+		apart := other.Facts.At - p.Facts.At
+		if other.State != core.PairingAccepted || other.Facts.Arrival == p.Facts.Arrival || max(apart, -apart) >= SameTrip {
+			continue
+		}
+		needs, err := NeedsNow(v, other.Facts.Arrival)
+		if command.UnlessMissing(err) != nil {
+			return 0, err
+		}
+		n += needs.Heads(1)
+	}
+	return n, nil
+}
+
+// PairingsApart is the minimum time between two one-off pairings that share a slot.
+const PairingsApart = core.Instant(4 * 60 * 60)

@@ -72,3 +72,9 @@ const (
 	MatchByLanguage = "language"
 	MatchByOrigin   = "abroad"
 )
+
+// JourneyLasts is how many days after the landing a journey stops.
+const JourneyLasts = 366
+
+// OpenNothing is a [core.Opener] that decrypts nothing.
+func OpenNothing(core.Ref) (map[core.Field]string, error) { return nil, nil }

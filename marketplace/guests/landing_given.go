@@ -16,8 +16,8 @@ func LandingLine(guest core.ID, f *core.ArrivalFacts) string {
 	return guest.String() + " " + f.LandingKey() + "\n"
 }
 
-// Confirmation drafts a booking's confirmation.
-func Confirmation(v command.View, r *core.Room, b *core.Booking) core.Draft {
+// ConfirmationDraft drafts a booking's confirmation.
+func ConfirmationDraft(v command.View, r *core.Room, b *core.Booking) core.Draft {
 	d, landings := core.Draft{Subject: r.ID, Fact: &core.BookingConfirmed{Booking: b.ID}}, ""
 	for _, guest := range b.Guests() {
 		if a, err := v.Arrival(guest); err == nil {
@@ -25,7 +25,7 @@ func Confirmation(v command.View, r *core.Room, b *core.Booking) core.Draft {
 		}
 	}
 	if landings != "" {
-		d.Private.Text, d.DeleteAfter = map[core.Field]string{FieldLandings: landings}, min(b.Dates.To+command.BookingKept, core.MaxDate)
+		d.Private.Text, d.DeleteAfter = map[core.Field]string{FieldLandings: landings}, min(b.Dates.To+core.BookingKept, core.MaxDate)
 	}
 	return d
 }

@@ -3,9 +3,11 @@ package guests
 import (
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 
 	"settle.example/settle/internal/written"
+	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/rooms"
 )
@@ -39,9 +41,9 @@ func OtherNeeds(p core.Personal) (all []string) {
 	return all
 }
 
-// Question returns what to ask a host before confirming: the needs that the listing does not mention, apart from those in
+// NeedsQuestion returns what to ask a host before confirming: the needs that the listing does not mention, apart from those in
 // [bookings.Placement.Cautions]. It may be empty. A need can reveal a religion, so this must never go into an email.
-func Question(n core.Needs, f *core.RoomFacts) string {
+func NeedsQuestion(n core.Needs, f *core.RoomFacts) string {
 	n = n.Unsaid(f) &^ core.NeedsOfSize
 	for _, c := range NeedCautions {
 		n &^= c.Need
@@ -63,3 +65,34 @@ var NeedCautions = []struct {
 	{core.NeedNoSmoking, rooms.AskSmoking, "The guest needs a smoke-free home, but someone in this home may smoke."},
 	{core.NeedWomenOnly, rooms.AskWomenOnly, "The guest asked for a women-only home, but men may live in this home."},
 }
+
+// NeedsText returns needs as they are stored in [core.FieldNeeds].
+func NeedsText(n core.Needs) string { return strconv.Itoa(int(n)) }
+
+// NeedsNow returns a guest's present needs, as far as this computer can read them.
+func NeedsNow(v command.View, arrival core.ID) (core.Needs, error) {
+	a, err := v.Arrival(arrival)
+	if err != nil {
+		return 0, err
+	}
+	opened, err := a.Opened(v.Opened)
+	return a.Facts.Unsealed(opened).Needs, err
+}
+
+// PartyNeedsNow returns the needs of all a booking's guests, as far as this computer can read them.
+func PartyNeedsNow(v command.View, b *core.Booking) (all core.Needs, err error) {
+	for _, id := range b.Guests() {
+		needs, err := NeedsNow(v, id)
+		if command.UnlessMissing(err) != nil {
+			return 0, err
+		}
+		all |= needs
+	}
+	return all, nil
+}
+
+// The answers of [core.Personal.WomensRoom]. It is empty until a lead records one.
+const (
+	WomensRoomYes = "yes"
+	WomensRoomNo  = "no"
+)

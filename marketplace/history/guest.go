@@ -103,7 +103,7 @@ func changedPlans(was, is core.ArrivalFacts, ref *assets.Reference) []string {
 		changed("organisation", ref.OrganisationName(was.Org), ref.OrganisationName(is.Org)),
 		changed("workplace", ref.SiteName(was.Site), ref.SiteName(is.Site)),
 		changed("staff group", ref.StaffGroupLabel(was.Group), ref.StaffGroupLabel(is.Group)),
-		changed(arrivals.Noun(is.Airport), core.LandingInFull(was.At), core.LandingInFull(is.At)),
+		changed(arrivals.LandingNoun(is.Airport), core.LandingInFull(was.At), core.LandingInFull(is.At)),
 		changed("airport", was.Airport, is.Airport),
 		changed("nights needed", strconv.Itoa(was.Nights), strconv.Itoa(is.Nights)),
 		changed("weekly budget", pounds(was.Budget), pounds(is.Budget)),
@@ -127,8 +127,8 @@ func changedDetails(was, is map[core.Field]string) []string {
 	all := []string{changed("flight", old.Flight, now.Flight), changed("terminal", old.Terminal, now.Terminal)}
 	var names []string
 	for _, field := range slices.Sorted(maps.Keys(detailNames)) {
-		_, before := arrivals.Describe(field, was[field])
-		if _, after := arrivals.Describe(field, is[field]); before != after {
+		_, before := arrivals.DescribeField(field, was[field])
+		if _, after := arrivals.DescribeField(field, is[field]); before != after {
 			names = append(names, detailNames[field])
 		}
 	}

@@ -36,15 +36,15 @@ type reader struct {
 	view  command.View
 	index command.Index
 	shown query.Shown
-	terms map[string][]*core.Entry            // by organisation
-	rent  map[core.ID]payment.RentpaidAmounts // by room
+	terms map[string][]*core.Entry    // by organisation
+	rent  map[core.ID]payment.Amounts // by room
 	lines []Line
 	err   error
 }
 
 // read returns the gathered lines, oldest first.
 func read(ctx context.Context, src Source, gather func(*reader)) ([]Line, error) {
-	r := reader{terms: map[string][]*core.Entry{}, rent: map[core.ID]payment.RentpaidAmounts{}}
+	r := reader{terms: map[string][]*core.Entry{}, rent: map[core.ID]payment.Amounts{}}
 	err := src.WithShown(ctx, func(v command.View, shown query.Shown) error {
 		r.view, r.index, r.shown = v, v.Index(), shown
 		gather(&r)

@@ -5,12 +5,13 @@ import (
 	"maps"
 	"reflect"
 	"slices"
+	"strings"
 
+	"settle.example/settle/internal/written"
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/guests"
-	"settle.example/settle/marketplace/members"
 )
 
 // ImportArrival creates or updates an arrival from a row of a list. Empty cells keep the current values, and a note is
@@ -43,7 +44,7 @@ func (c ImportArrival) Decide(v command.View) ([]core.Draft, error) {
 	if err != nil || c.Journey == nil {
 		return drafts, err
 	}
-	return after(v, c.Journey, id, drafts)
+	return withJourney(v, c.Journey, id, drafts)
 }
 
 func (c ImportArrival) record(v command.View, id core.ID) ([]core.Draft, error) {
@@ -61,12 +62,12 @@ func (c ImportArrival) record(v command.View, id core.ID) ([]core.Draft, error) 
 	if c.DayOnly && c.Facts.At.Date() == a.Facts.At.Date() {
 		c.Facts.At = a.Facts.At
 	}
-	facts, personal := over(c.Facts, a.Facts.Unsealed(opened)), c.Personal.Over(guests.PersonalOf(opened))
+	facts, personal := arrivalFactsOver(c.Facts, a.Facts.Unsealed(opened)), c.Personal.FilledFrom(guests.PersonalOf(opened))
 	note := opened[core.FieldNote]
 	if facts.Site != a.Facts.Site {
-		note = members.WithoutWorkplace(note)
+		note = withoutWorkplaceLine(note)
 	}
-	personal.Note = members.Add(note, c.Personal.Note)
+	personal.Note = written.AddLines(note, c.Personal.Note)
 	if facts.Org != a.Facts.Org && c.Facts.Site == "" {
 		facts.Site = "" // it was the old organisation's
 	}
@@ -100,7 +101,7 @@ func (c ImportArrival) record(v command.View, id core.ID) ([]core.Draft, error) 
 		return append([]core.Draft{{Subject: id, Fact: &core.ArrivalReopened{}}}, drafts...), nil
 	}
 	next := drafts[0].Fact.(*core.ArrivalChanged).Facts
-	if equal(next, a.Facts) && maps.Equal(opened, drafts[0].Private.Seal[0].Fields) {
+	if sameArrivalFacts(next, a.Facts) && maps.Equal(opened, drafts[0].Private.Seal[0].Fields) {
 		return nil, nil
 	}
 	return drafts, nil
@@ -120,8 +121,8 @@ func importedAs(v command.View, found core.ID, key [16]byte) (core.ID, error) {
 	return v.Imported(key)
 }
 
-// over fills the empty fields of f from old.
-func over(f core.ArrivalFacts, old core.ArrivalFacts) core.ArrivalFacts {
+// arrivalFactsOver fills the empty fields of f from old.
+func arrivalFactsOver(f core.ArrivalFacts, old core.ArrivalFacts) core.ArrivalFacts {
 	f.Org = cmp.Or(f.Org, old.Org)
 	f.Site = cmp.Or(f.Site, old.Site)
 	f.Route = cmp.Or(f.Route, old.Route)
@@ -135,7 +136,7 @@ func over(f core.ArrivalFacts, old core.ArrivalFacts) core.ArrivalFacts {
 	return f
 }
 
-func equal(f core.ArrivalFacts, o core.ArrivalFacts) bool {
+func sameArrivalFacts(f core.ArrivalFacts, o core.ArrivalFacts) bool {
 	if len(f.Languages) == 0 && len(o.Languages) == 0 {
 		f.Languages, o.Languages = nil, nil
 	}
@@ -150,8 +151,8 @@ type ImportedView struct {
 
 func (v ImportedView) Arrival(core.ID) (*core.Arrival, error) { return v.arrival, nil }
 
-// after appends the journey's entries to the drafts of the row's arrival. id is zero for a new one.
-func after(v command.View, j *arrivals.ImportedJourney, id core.ID, drafts []core.Draft) ([]core.Draft, error) {
+// withJourney appends the journey's entries to the drafts of the row's arrival. id is zero for a new one.
+func withJourney(v command.View, j *arrivals.ImportedJourney, id core.ID, drafts []core.Draft) ([]core.Draft, error) {
 	a := core.Arrival{ID: core.SubjectOf(v.Next(0)), By: v.Actor().Person}
 	if !id.IsZero() {
 		was, err := v.Arrival(id)
@@ -174,7 +175,7 @@ func after(v command.View, j *arrivals.ImportedJourney, id core.ID, drafts []cor
 	if a.Closed || a.Facts.ExpiredBy(v.System(), core.DateOf(v.Now())) {
 		return drafts, nil
 	}
-	commands, err := commands(v, j, &a)
+	commands, err := journeyCommands(v, j, &a)
 	if err != nil {
 		return nil, err
 	}
@@ -185,7 +186,7 @@ func after(v command.View, j *arrivals.ImportedJourney, id core.ID, drafts []cor
 	return append(drafts, more...), err
 }
 
-func commands(v command.View, j *arrivals.ImportedJourney, a *core.Arrival) (all []command.Command, err error) {
+func journeyCommands(v command.View, j *arrivals.ImportedJourney, a *core.Arrival) (all []command.Command, err error) {
 	for role := range core.TeamRoles {
 		m := j.Team[role]
 		if !m.Named {
@@ -213,25 +214,10 @@ func commands(v command.View, j *arrivals.ImportedJourney, a *core.Arrival) (all
 	return all, nil
 }
 
-// retractJourney undoes the import's journey entries and erases their sealed parts.
-func (u *undoing) retractJourney(v command.View) ([]core.Draft, error) {
-	var refs []core.Ref
-	for _, e := range u.imported {
-		if core.OfJourney(e) && v.System().AuthoredOrNames(v.Actor().Person, e.Ref) {
-			refs = append(refs, e.Ref)
-		}
-	}
-	if refs == nil {
-		return nil, nil
-	}
-	if _, err := guests.ArrivalToChange(v, u.id); err != nil {
-		return nil, err
-	}
-	erased, err := command.Erase(v, u.id, func(e *core.Entry) bool { return slices.Contains(refs, e.Ref) })
-	if err != nil && core.CodeOf(err) != core.NotFound {
-		return nil, err
-	}
-	return append(erased, core.Draft{Fact: &core.JourneyRetracted{Arrival: u.id, Refs: refs}}), nil
-}
-
 func (v ImportedView) Unwrap() command.View { return v.View }
+
+// withoutWorkplaceLine removes the line in which an import kept a workplace that it did not recognise.
+func withoutWorkplaceLine(note string) string {
+	isWorkplace := func(line string) bool { return strings.HasPrefix(line, "Postcode of the place of work: ") }
+	return strings.Join(slices.DeleteFunc(strings.Split(note, "\n"), isWorkplace), "\n")
+}

@@ -6,6 +6,7 @@ import (
 
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/volunteers"
 )
 
@@ -35,7 +36,7 @@ func (c ImportOffer) Decide(v command.View) ([]core.Draft, error) {
 		c.Facts.Capacity = cmp.Or(c.Facts.Capacity, 1)
 		offer := volunteers.MakeOffer{Facts: c.Facts, Title: c.Title, Note: c.Note}
 		if c.Awaited.Email != "" {
-			return await(v, offer, c.Awaited)
+			return awaitVolunteer(v, offer, c.Awaited)
 		}
 		return offer.Decide(v)
 	}
@@ -61,7 +62,7 @@ func (c ImportOffer) Decide(v command.View) ([]core.Draft, error) {
 		return nil, core.Errorf(core.Refused, "This reference code is already used for someone else's offer. "+
 			"Give the new offer a different code.").On("volunteer")
 	}
-	change := volunteers.ChangeOffer{Offer: id, Facts: volunteers.Over(&c.Facts, &o.Facts), Title: c.Title}
+	change := volunteers.ChangeOffer{Offer: id, Facts: fillOfferFacts(&c.Facts, &o.Facts), Title: c.Title}
 	if c.Note != "" {
 		change.Note = &c.Note
 	}
@@ -69,17 +70,60 @@ func (c ImportOffer) Decide(v command.View) ([]core.Draft, error) {
 	if err != nil {
 		return nil, err
 	}
-	text, err := volunteers.Words(o, v.Text)
+	text, err := volunteers.OfferWords(o, v.Text)
 	if err != nil {
 		return nil, err
 	}
 	_, limited := drafts[len(drafts)-1].Fact.(*core.OfferLimited)
-	if next := drafts[0].Fact.(*core.OfferChanged).Facts; !limited && volunteers.Equal(&next, &o.Facts) && reflect.DeepEqual(text, drafts[0].Private.Text) {
+	if next := drafts[0].Fact.(*core.OfferChanged).Facts; !limited && sameOfferFacts(&next, &o.Facts) && reflect.DeepEqual(text, drafts[0].Private.Text) {
 		drafts = nil
 	}
-	undone, err := volunteers.ImportUndone(v, o)
+	undone, err := isOfferImportUndone(v, o)
 	if undone || c.Reopen && o.State == core.OfferClosed || c.Renew && o.State == core.OfferOpen {
 		drafts = append(drafts, core.Draft{Subject: id, Fact: &core.OfferMoved{To: core.OfferOpen}})
 	}
 	return drafts, err
+}
+
+// isOfferImportUndone reports whether the actor undid the offer's import: it is closed, and they wrote all its entries.
+func isOfferImportUndone(v command.View, o *core.Offer) (bool, error) {
+	if o.State != core.OfferClosed || o.Facts.Volunteer == v.Actor().Person {
+		return false, nil
+	}
+	past, err := command.PastOf(v)
+	if err != nil {
+		return false, err
+	}
+	entries, err := past.History(o.ID)
+	for _, e := range members.WithoutHandOvers(entries) {
+		if d := v.System().Devices[e.Ref.Device]; d == nil || d.Person != v.Actor().Person {
+			return false, err
+		}
+	}
+	return true, err
+}
+
+// fillOfferFacts fills the empty fields of f from old.
+func fillOfferFacts(f *core.OfferFacts, old *core.OfferFacts) core.OfferFacts {
+	next := f.Clone()
+	next.Org, next.Capacity = cmp.Or(f.Org, old.Org), cmp.Or(f.Capacity, old.Capacity)
+	next.Days, next.From, next.Until = cmp.Or(f.Days, old.Days), cmp.Or(f.From, old.From), cmp.Or(f.Until, old.Until)
+	for _, list := range []struct{ new, old *[]string }{
+		{&next.Languages, &old.Languages}, {&next.Outcodes, &old.Outcodes}, {&next.Airports, &old.Airports},
+	} {
+		if len(*list.new) == 0 {
+			*list.new = *list.old
+		}
+	}
+	return next
+}
+
+func sameOfferFacts(f *core.OfferFacts, o *core.OfferFacts) bool {
+	a, b := f.Clone(), o.Clone()
+	for _, list := range []*[]string{&a.Languages, &b.Languages, &a.Outcodes, &b.Outcodes, &a.Airports, &b.Airports} {
+		if len(*list) == 0 {
+			*list = nil
+		}
+	}
+	return reflect.DeepEqual(a, b)
 }

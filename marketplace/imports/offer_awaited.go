@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"settle.example/settle/internal/written"
+	"settle.example/settle/marketplace/amend"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/rooms"
@@ -66,8 +67,8 @@ func awaitedVolunteer(v command.View, email string) (AwaitedVolunteer, error) {
 	return AwaitedVolunteer{}, err
 }
 
-// await drafts the request to add a volunteer with this offer, unless it has been made.
-func await(v command.View, c volunteers.MakeOffer, who ImportPerson) ([]core.Draft, error) {
+// awaitVolunteer drafts the request to add a volunteer with this offer, unless it has been made.
+func awaitVolunteer(v command.View, c volunteers.MakeOffer, who ImportPerson) ([]core.Draft, error) {
 	if err := command.MayState(v.System(), v.Actor(), c.Facts.Org, core.DateOf(v.Now())); err != nil {
 		return nil, err
 	}
@@ -80,7 +81,7 @@ func await(v command.View, c volunteers.MakeOffer, who ImportPerson) ([]core.Dra
 	}
 	was, err := awaitedVolunteer(v, who.Email)
 	same := func(o volunteers.MakeOffer) bool {
-		return volunteers.Equal(&o.Facts, &c.Facts) && o.Title == c.Title && o.Note == c.Note
+		return sameOfferFacts(&o.Facts, &c.Facts) && o.Title == c.Title && o.Note == c.Note
 	}
 	if err != nil || was.Name == fields[core.FieldName] && was.phone == fields[core.FieldPhone] && slices.ContainsFunc(was.Offers, same) {
 		return nil, err
@@ -107,7 +108,7 @@ func (c AddAwaitedVolunteer) Decide(v command.View) ([]core.Draft, error) {
 	} else if w.entries == nil {
 		return nil, core.Errorf(core.NotFound, "Nobody with this email address is waiting to be added.")
 	}
-	erased, err := command.EraseEntries(v, w.entries)
+	erased, err := amend.EraseEntries(v, w.entries)
 	if err != nil || c.Discard {
 		return erased, err
 	}
@@ -146,7 +147,7 @@ func (c AddVolunteer) Decide(v command.View) (drafts []core.Draft, _ error) {
 	}
 	for _, offer := range c.Offers {
 		offer.Facts.Org = c.Who.Org
-		saved, err := await(v, offer, c.Who)
+		saved, err := awaitVolunteer(v, offer, c.Who)
 		if err != nil {
 			return nil, err
 		}
@@ -176,22 +177,4 @@ func (c AddVolunteer) add(v command.View) ([]core.Draft, error) {
 		drafts = append(drafts, made...)
 	}
 	return drafts, nil
-}
-
-// awaitedOffers undoes the offers that are still waiting, and returns the entries to erase.
-func (c TakeBack) awaitedOffers(v command.View, written []*core.Entry) (refs []core.Ref, _ error) {
-	for _, e := range written {
-		if f, ok := e.Fact.(*core.HostAwaited); !ok || !f.Room.IsZero() || c.skips(e.Subject) {
-			continue
-		}
-		if fields, err := v.Opened(e.Ref); err != nil {
-			return nil, err
-		} else if len(fields) == 0 {
-			continue
-		}
-		if refs = append(refs, e.Ref); c.Each != nil {
-			c.Each(e.Subject, nil)
-		}
-	}
-	return refs, nil
 }

@@ -63,7 +63,7 @@ type ImportRoom struct {
 }
 
 // Title returns the title from the list, or else a generated one.
-func (c ImportRoom) Title() string { return cmp.Or(c.Words.Title, title(&c.Facts, c.Number)) }
+func (c ImportRoom) Title() string { return cmp.Or(c.Words.Title, generatedTitle(&c.Facts, c.Number)) }
 
 // Decide implements [command.Command].
 func (c ImportRoom) Decide(v command.View) ([]core.Draft, error) {
@@ -107,7 +107,7 @@ func (c ImportRoom) cannotRestore(v command.View, id core.ID) bool {
 // photoDrafts adds the photos that are new to the room, while it has space.
 func (c ImportRoom) photoDrafts(r *core.Room) (drafts []core.Draft) {
 	for _, photo := range c.Photos {
-		if photo.Valid() && r.Photo(photo.Photo) < 0 && len(r.Photos)+len(drafts) < core.MaxPhotos {
+		if photo.Valid() && r.PhotoIndex(photo.Photo) < 0 && len(r.Photos)+len(drafts) < core.MaxPhotos {
 			drafts = append(drafts, core.Draft{Subject: r.ID, Fact: &photo})
 		}
 	}
@@ -167,7 +167,7 @@ func (c ImportRoom) list(v *command.BatchView) (drafts []core.Draft, err error) 
 	if note != "" {
 		private, facts := &drafts[0].Private, &drafts[0].Fact.(*core.RoomListed).Facts
 		if len(private.Seal) == 0 {
-			private.Seal = rooms.Sealed(facts, map[core.Field]string{core.FieldNote: note}, nil)
+			private.Seal = rooms.ListingSeals(facts, map[core.Field]string{core.FieldNote: note}, nil)
 		}
 		// Share one seal with the reference, because sealing takes most of a large import's time.
 		private.Seal[0].Fields[core.FieldNote] = note
@@ -236,7 +236,7 @@ func (c ImportRoom) fillAnswers(v command.View, r *core.Room, change *rooms.Chan
 	if c.Corrected == (rooms.RoomSafety{}) && (!r.Facts.Pending && !c.Renew || c.Checks == (rooms.RoomSafety{}) && !consents) {
 		return nil
 	}
-	was, err := rooms.SafetyAnswers(v, r)
+	was, err := rooms.ReadSafety(v, r)
 	is, row := was, c.Checks
 	for i, date := range is.Dates() {
 		if date.IsZero() && r.Facts.Pending || c.Renew {
@@ -301,7 +301,7 @@ func (c ImportRoom) addAddress(v *command.BatchView, r *core.Room, change *rooms
 	if c.Address == "" {
 		return nil
 	}
-	was, err := rooms.Address(v, r)
+	was, err := rooms.AddressOf(v, r)
 	if err != nil || !r.Owner.IsZero() && command.AddressKey(was) == command.AddressKey(c.Address) {
 		return err
 	}
@@ -332,7 +332,7 @@ func (c ImportRoom) over(old *core.RoomFacts) core.RoomFacts {
 
 // blocks drafts the blocks for the unavailable nights, split to fit the limits of an entry.
 func (c ImportRoom) blocks(v command.View, r *core.Room) []core.Draft {
-	wanted := core.SubtractRanges(core.JoinRanges(c.Unavailable), rooms.Blocked(r))
+	wanted := core.SubtractRanges(core.JoinRanges(c.Unavailable), rooms.BlockedNights(r))
 	var held []core.Range
 	for _, b := range r.Bookings {
 		held = append(held, b.Held)
@@ -357,8 +357,8 @@ func (c ImportRoom) blocks(v command.View, r *core.Room) []core.Draft {
 	return drafts
 }
 
-// title generates a title for a room that has none.
-func title(f *core.RoomFacts, number string) string {
+// generatedTitle generates a title for a room that has none.
+func generatedTitle(f *core.RoomFacts, number string) string {
 	if number != "" {
 		number = " " + number
 	}
@@ -379,7 +379,7 @@ func title(f *core.RoomFacts, number string) string {
 
 // CompareChecks reports whether the list has safety check dates that need Renew, and others that it can never import.
 func (c ImportRoom) CompareChecks(v command.View, r *core.Room) (newer, kept bool) {
-	was, err := rooms.SafetyAnswers(v, r)
+	was, err := rooms.ReadSafety(v, r)
 	if err != nil || hidesChecks(r, was) {
 		return false, false
 	}

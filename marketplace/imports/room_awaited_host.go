@@ -8,6 +8,7 @@ import (
 	"settle.example/settle/marketplace/amend"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/rooms"
 )
 
@@ -139,7 +140,7 @@ func firstOwnerDrafts(v command.View, room, home, person core.ID) []core.Draft {
 // memberLike finds the host who has this name and email address. A partial match, or one with an erased member, is a
 // doubt, because a second record would escape a stop on the first.
 func memberLike(v command.View, host rooms.RoomContact, org string) (person core.ID, doubt bool, _ error) {
-	members, err := KnownMembers(v)
+	members, err := members.AllKnown(v)
 	if err != nil {
 		return core.ID{}, false, err
 	}

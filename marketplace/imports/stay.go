@@ -86,7 +86,7 @@ func (c ImportStay) stayDrafts(v command.View) ([]core.Draft, error) {
 	case f.Nights == core.Range{} && !f.Stay.IsZero():
 		return []core.Draft{{Fact: &core.StayImported{Org: f.Org, Stay: f.Stay}}}, nil
 	}
-	if err := cmp.Or(command.KnownOrg(sys, f.HostOrg), rooms.CheckDates(f.Nights)); err != nil {
+	if err := cmp.Or(command.CheckOrg(sys, f.HostOrg), rooms.CheckDates(f.Nights)); err != nil {
 		return nil, err
 	}
 	if booked, err := c.alreadyBooked(v); booked || err != nil {
@@ -101,7 +101,7 @@ func (c ImportStay) stayDrafts(v command.View) ([]core.Draft, error) {
 		f.People = append(slices.Clip(f.People), id)
 	}
 	if f.Nights.To > today {
-		return bookings.Book(&f, b, !c.Unconfirmed)
+		return bookings.BookImportedStay(&f, b, !c.Unconfirmed)
 	}
 	r, err := v.Room(f.Room)
 	if err == nil {
@@ -113,10 +113,10 @@ func (c ImportStay) stayDrafts(v command.View) ([]core.Draft, error) {
 	if f.Group = core.PlainGroup(f.Group); !f.Valid(today) {
 		return nil, core.Errorf(core.Invalid, "A stay can have 1 to %d guests, and a rent of up to %s.", core.MaxPeople, core.MaxWeek.Week())
 	}
-	return append(b.Drafts, draft(&f, c.Traces)), nil
+	return append(b.Drafts, stayDraft(&f, c.Traces)), nil
 }
 
-func draft(f *core.StayImported, traces string) core.Draft {
+func stayDraft(f *core.StayImported, traces string) core.Draft {
 	readers := []core.Audience{{Ring: core.RingLeads, Org: f.Org}, {Ring: core.RingRecovery, Org: f.Org}}
 	seal := core.Seal{Class: core.ClassB, To: readers, Fields: map[core.Field]string{core.FieldReference: traces}}
 	return core.Draft{Fact: f, Private: core.Private{Seal: []core.Seal{seal}}}
@@ -127,7 +127,7 @@ func (g StayGuest) record(b *command.BatchView, stay *core.StayImported) (core.I
 	if id, err := importedAs(b, g.Arrival, g.Key); err != nil {
 		return id, err
 	} else if !id.IsZero() {
-		return id, reopen(stay, b, id)
+		return id, reopenGuest(stay, b, id)
 	}
 	const noon = 12 * time.Hour // a landing without a time
 	facts := core.ArrivalFacts{Org: stay.Org, Group: stay.Group, At: core.LondonTime(g.Nights.From, noon), Nights: g.Nights.Nights(), Import: g.Key}
@@ -144,8 +144,8 @@ func (g StayGuest) record(b *command.BatchView, stay *core.StayImported) (core.I
 	return id, err
 }
 
-// reopen opens the record of a former guest who has a new booking.
-func reopen(f *core.StayImported, b *command.BatchView, guest core.ID) error {
+// reopenGuest opens the record of a former guest who has a new booking.
+func reopenGuest(f *core.StayImported, b *command.BatchView, guest core.ID) error {
 	if f.Nights.To <= core.DateOf(b.Now()) {
 		return nil
 	}
@@ -180,13 +180,13 @@ func (c ImportStay) alreadyBooked(v command.View) (bool, error) {
 	var differs *core.Booking
 	var leftOn core.Date
 	for _, g := range c.Guests {
-		theBookings, _, err := agreementsOf(v, g.Arrival)
+		existing, _, err := agreementsOf(v, g.Arrival)
 		if err != nil {
 			return false, err
 		}
-		for _, b := range theBookings {
+		for _, b := range existing {
 			nights := bookings.NightsInUse(b, core.InstantOf(v.Now()))
-			agreed, err := agreement(v, b)
+			agreed, err := WaitingAgreement(v, b)
 			if err != nil {
 				return false, err
 			}

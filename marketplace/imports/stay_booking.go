@@ -2,22 +2,21 @@ package imports
 
 import (
 	"cmp"
-	"slices"
 
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 )
 
-// agreement returns the [core.StayAgreed] of a booking that is waiting to be confirmed, or nil.
-func agreement(v command.View, b *core.Booking) (*core.StayAgreed, error) {
+// WaitingAgreement returns the [core.StayAgreed] of a booking that is waiting to be confirmed, or nil.
+func WaitingAgreement(v command.View, b *core.Booking) (*core.StayAgreed, error) {
 	if b.Consent.IsZero() || !b.State.In(core.StateRequested, core.StateAccepted) {
 		return nil, nil
 	}
-	return importedAgreement(v, b)
+	return ImportedAgreement(v, b)
 }
 
-func importedAgreement(v command.View, b *core.Booking) (*core.StayAgreed, error) {
+func ImportedAgreement(v command.View, b *core.Booking) (*core.StayAgreed, error) {
 	links, err := v.Index().Links(core.StayAgreed{}.Kind(), b.ID)
 	for _, e := range links {
 		if f := e.Fact.(*core.StayAgreed); f.Booking == b.ID && f.Org == b.Facts.GuestOrg {
@@ -25,78 +24,6 @@ func importedAgreement(v command.View, b *core.Booking) (*core.StayAgreed, error
 		}
 	}
 	return nil, err
-}
-
-// HoldAgreed lets the keeper's acceptance of an imported stay last until it ends, because the lead may be offline for days.
-func HoldAgreed(v command.View, r *core.Room, due []core.Draft) error {
-	accepted, ok := due[0].Fact.(*core.KeeperAccepted)
-	if !ok {
-		return nil
-	}
-	b, _ := r.BookingByID(accepted.Booking)
-	agreed, err := agreement(v, b)
-	if agreed != nil {
-		accepted.Deadline = core.StartOf(b.Dates.To)
-	}
-	return err
-}
-
-// AgreedDue confirms a stay that this computer imported, now that the keeper holds its nights.
-func AgreedDue(v command.View, r *core.Room) ([]core.Draft, error) {
-	for _, b := range r.Bookings {
-		if b.Consent.Device != v.Actor().Device || b.StateAt(core.InstantOf(v.Now())) != core.StateAccepted {
-			continue
-		}
-		agreed, err := agreement(v, b)
-		if err != nil {
-			return nil, err
-		}
-		if agreed == nil {
-			continue
-		}
-		due, err := bookings.ConfirmStay(command.DryRun{v}, b.ID, agreed.From)
-		if !command.IsRefusal(err) { // or else the lead's task says why
-			return due, err
-		}
-	}
-	return nil, nil
-}
-
-// SleptDue records the past nights of a stay that this computer imported, if the keeper gave its other nights to
-// somebody else first.
-func SleptDue(v command.View, r *core.Room) ([]core.Draft, error) {
-	for _, b := range r.Bookings {
-		if b.Consent.Device != v.Actor().Device || b.State != core.StateDeclined || b.Reason != core.ReasonDatesNoLongerFree {
-			continue
-		}
-		agreed, err := importedAgreement(v, b)
-		if err != nil {
-			return nil, err
-		}
-		if agreed == nil {
-			continue
-		}
-		if bookings.BeganEarlier(b) { // they were noted with the request, so the stay only has to end
-			if due, err := (bookings.MarkLeft{Booking: b.ID, On: b.Facts.Dates.From}).Decide(command.DryRun{v}); !command.IsRefusal(err) {
-				return due, err
-			}
-		}
-		past := core.Range{agreed.From, b.Facts.Dates.From}
-		isNoted := func(o *core.Booking) bool {
-			return o.Facts.Dates == past && slices.Equal(o.Facts.People, b.Facts.People)
-		}
-		if past.Nights() <= 0 || !b.ArrivedOn.IsZero() || slices.ContainsFunc(r.Bookings, isNoted) { // even if somebody has taken them back since
-			continue
-		}
-		due, err := bookings.NoteStay{Room: r.ID, Arrivals: b.Facts.People, Nights: past}.DecideInner(v)
-		if err == nil {
-			due[0].Fact.(*core.StayNoted).Facts.Week = b.Facts.Week
-		}
-		if !command.IsRefusal(err) {
-			return due, err
-		}
-	}
-	return nil, nil
 }
 
 // correct makes a booking agree with its row.
@@ -113,7 +40,7 @@ func (c ImportStay) correct(v command.View) ([]core.Draft, error) {
 	case f.Nights == core.Range{}:
 		return bookings.TakeBack(v, b, r.ID, core.ReasonPlansChanged)
 	case b.State == core.StateRequested && f.Room == r.ID && f.Nights == b.Dates && cmp.Or(f.Week, b.Week) == b.Week && !c.Unconfirmed:
-		return bookings.Agree(v, &f, b.ID, nil)
+		return bookings.AgreeImportedStay(v, &f, b.ID, nil)
 	case b.State == core.StateRequested, f.Room != r.ID && !c.Unconfirmed:
 		ended, refusal := bookings.TakeBack(v, b, r.ID, core.ReasonAddedByMistake)
 		if refusal != nil {

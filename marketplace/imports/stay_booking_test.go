@@ -10,6 +10,7 @@ import (
 	"settle.example/settle/marketplace/duty"
 	"settle.example/settle/marketplace/imports"
 	"settle.example/settle/marketplace/markettest"
+	"settle.example/settle/marketplace/nights"
 )
 
 // roomDuties stands in for a store, which does them by itself.
@@ -20,7 +21,7 @@ func (c roomDuties) Decide(v command.View) ([]core.Draft, error) {
 	if err != nil {
 		return nil, err
 	}
-	return duty.RoomDuties(v, r)
+	return duty.OfRoom(v, r)
 }
 
 func TestAnImportedStayKeepsItsPastNightsIfTheRestAreTaken(t *testing.T) {
@@ -35,7 +36,7 @@ func TestAnImportedStayKeepsItsPastNightsIfTheRestAreTaken(t *testing.T) {
 	lead.Online()
 	w.Later()
 
-	slept := func() (all []bookings.Stay) {
+	slept := func() (all []nights.Stay) {
 		lead.Do(roomDuties{room})
 		for _, s := range markettest.StaysOf(w.System(), w.Room(room), w.Today()) {
 			if s.Paid.Nights() > 0 {

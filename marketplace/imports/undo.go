@@ -49,7 +49,7 @@ func (c TakeBack) Decide(v command.View) ([]core.Draft, error) {
 				continue // a home stays, for any room that has been put into it since
 			}
 		}
-		if imported := importKind(e.Fact); imported && !seen[e.Subject] {
+		if imported := isImportFact(e.Fact); imported && !seen[e.Subject] {
 			seen[e.Subject] = true
 			subjects = append(subjects, e.Subject)
 		}
@@ -103,15 +103,15 @@ func copiesOfName(v command.View, arrival core.ID) (refs []core.Ref, _ error) {
 	parts, err := v.Parts(arrival)
 	for _, e := range parts {
 		may, _ := v.System().MayErase(v.Actor(), e.Ref)
-		if may == core.Applied && !core.OfJourney(e) && slices.Equal(slices.Compact(slices.Clone(amend.GuestsIn(v, e))), []core.ID{arrival}) {
+		if may == core.Applied && !core.IsJourneyEntry(e) && slices.Equal(slices.Compact(slices.Clone(amend.GuestsIn(v, e))), []core.ID{arrival}) {
 			refs = append(refs, e.Ref)
 		}
 	}
 	return refs, err
 }
 
-// importKind reports whether an import writes such a fact.
-func importKind(f core.Fact) bool {
+// isImportFact reports whether an import writes such a fact.
+func isImportFact(f core.Fact) bool {
 	switch f.(type) {
 	case *core.ArrivalRecorded, *core.ArrivalChanged, *core.ArrivalReopened, *core.RoomListed, *core.RoomChanged, *core.RoomPriced, *core.KeeperBlocked, *core.RoomBlockAsked, *core.OfferMade, *core.OfferChanged,
 		*core.OfferMadeV2, *core.OfferMoved, *core.RoomOwner, *core.RoomDeclared, *core.CommuteStated, *core.TeamNamed, *core.AnswersGiven, *core.StepTicked, *core.RoomPhotoAdded,
@@ -250,7 +250,7 @@ func (u *undoing) offer(v command.View) ([]core.Draft, error) {
 	if was == nil {
 		return nil, errTouched
 	}
-	is, err := volunteers.MayChangeOffer(v, u.id)
+	is, err := volunteers.OfferToChange(v, u.id)
 	if err != nil {
 		return nil, err
 	}
@@ -261,7 +261,7 @@ func (u *undoing) offer(v command.View) ([]core.Draft, error) {
 	if _, changed := u.imported[0].Fact.(*core.OfferChanged); !changed {
 		return moved, nil
 	}
-	text, err := volunteers.Words(was, v.Text)
+	text, err := volunteers.OfferWords(was, v.Text)
 	if err != nil {
 		return nil, err
 	}
@@ -306,7 +306,7 @@ func (u *undoing) room(v command.View) ([]core.Draft, error) {
 	}
 	change := rooms.ChangeRoom{Room: u.id, Facts: was.Facts, Declared: new(was.Declared()), UndoesMove: true, Words: &rooms.RoomWords{
 		Title: text[core.FieldTitle], Description: text[core.FieldDescription], HouseRules: text[core.FieldHouseRules],
-		Notes: rooms.HouseholdIn(text[core.FieldHousehold], was.Facts.Features),
+		HouseholdNotes: rooms.HouseholdIn(text[core.FieldHousehold], was.Facts.Features),
 	}}
 	if was.Facts.Pending && !is.Facts.Pending {
 		return nil, core.Errorf(core.Changed, "The import completed this room’s listing. Edit the listing to correct any wrong answers.")
@@ -347,5 +347,26 @@ func (u *undoing) room(v command.View) ([]core.Draft, error) {
 	if was.Owner != is.Owner {
 		drafts = append(drafts, core.Draft{Fact: &core.RoomOwner{Of: u.id, Person: was.Owner}})
 	}
-	return append(drafts, rooms.CalendarDrafts(v, is, core.SubtractRanges(rooms.Blocked(is), rooms.Blocked(was)), true)...), nil
+	return append(drafts, rooms.CalendarDrafts(v, is, core.SubtractRanges(rooms.BlockedNights(is), rooms.BlockedNights(was)), true)...), nil
+}
+
+// retractJourney undoes the import's journey entries and erases their sealed parts.
+func (u *undoing) retractJourney(v command.View) ([]core.Draft, error) {
+	var refs []core.Ref
+	for _, e := range u.imported {
+		if core.IsJourneyEntry(e) && v.System().AuthoredOrNames(v.Actor().Person, e.Ref) {
+			refs = append(refs, e.Ref)
+		}
+	}
+	if refs == nil {
+		return nil, nil
+	}
+	if _, err := guests.ArrivalToChange(v, u.id); err != nil {
+		return nil, err
+	}
+	erased, err := amend.EraseParts(v, u.id, func(e *core.Entry) bool { return slices.Contains(refs, e.Ref) })
+	if err != nil && core.CodeOf(err) != core.NotFound {
+		return nil, err
+	}
+	return append(erased, core.Draft{Fact: &core.JourneyRetracted{Arrival: u.id, Refs: refs}}), nil
 }

@@ -48,11 +48,11 @@ func agreementsOf(v command.View, arrival core.ID) (bookings []*core.Booking, pa
 func Withdrawals(v command.View, people []core.ID) (all []command.Command, _ error) {
 	now, isOther := core.InstantOf(v.Now()), func(id core.ID) bool { return !slices.Contains(people, id) }
 	for _, id := range people {
-		theBookings, pairings, err := agreementsOf(v, id)
+		requests, pairings, err := agreementsOf(v, id)
 		if err != nil {
 			return nil, err
 		}
-		for _, b := range theBookings {
+		for _, b := range requests {
 			if b.StateAt(now) == core.StateRequested && b.Consent.IsZero() && b.Guests()[0] == id && !slices.ContainsFunc(b.Guests(), isOther) {
 				all = append(all, bookings.WithdrawBooking{Booking: b.ID})
 			}
@@ -77,12 +77,12 @@ var errInUse = core.Errorf(core.Changed, "Settle has kept this record because it
 	"Withdraw or cancel those first, then undo the import again.")
 
 // check refuses if any of the agreements is open, or has taken place.
-func (d *dependants) check(theBookings []*core.Booking, pairings []*core.Pairing) error {
+func (d *dependants) check(stays []*core.Booking, pairings []*core.Pairing) error {
 	booked := func(b *core.Booking) bool { return !d.ended[b.ID] && bookings.NightsInUse(b, d.now).Nights() > 0 }
 	matched := func(p *core.Pairing) bool {
 		return !slices.Contains([]core.PairingState{core.PairingDeclined, core.PairingWithdrawn, core.PairingExpired}, p.StateAt(d.now))
 	}
-	if slices.ContainsFunc(theBookings, booked) || slices.ContainsFunc(pairings, matched) {
+	if slices.ContainsFunc(stays, booked) || slices.ContainsFunc(pairings, matched) {
 		return errInUse
 	}
 	return nil
@@ -156,7 +156,7 @@ func restoreStay(v command.View, e *core.Entry, versions []*core.Entry) ([]core.
 	}
 	was := *versions[at-1].Fact.(*core.StayImported)
 	opened, err := v.Opened(versions[at-1].Ref)
-	return []core.Draft{draft(&was, opened[core.FieldReference])}, err
+	return []core.Draft{stayDraft(&was, opened[core.FieldReference])}, err
 }
 
 func bookingsInRentLists(v command.View) (map[core.ID]bool, error) {

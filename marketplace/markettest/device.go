@@ -151,30 +151,6 @@ func (w *World) tick(view *replica, n int) core.Clock {
 	return max(wall, view.clock+1) + core.Clock(n)
 }
 
-// runDuties runs the duties of the keepers of these rooms and offers: only d's if it is offline, otherwise those of the
-// online devices.
-func (w *World) runDuties(d *Device, kept []core.ID) {
-	view := d.replica()
-	for _, id := range kept {
-		w.runVolunteerDuties(d, view.offers[id])
-		due, by := view.keeps(id)
-		if due == nil {
-			continue
-		}
-		keeper := w.byID[by]
-		if keeper == nil || keeper != d && (keeper.alone != nil || d.alone != nil) {
-			continue
-		}
-		duties, err := due(keeper.View())
-		if err != nil {
-			w.tb.Fatalf("the keeper's duties: %v", err)
-		}
-		if len(duties) > 0 {
-			keeper.Write(duties...) // Write runs any further duties
-		}
-	}
-}
-
 func (d *Device) replica() *replica {
 	if d.alone != nil {
 		return d.alone

@@ -96,10 +96,10 @@ func (r *replica) add(entries ...*core.Entry) (kept []core.ID) {
 // keeps returns the duties of a room's or an offer's keeper, and who that is; nil for anything else.
 func (r *replica) keeps(id core.ID) (due func(command.View) ([]core.Draft, error), keeper core.DeviceID) {
 	if room := r.rooms[id]; room != nil {
-		return func(v command.View) ([]core.Draft, error) { return duty.RoomDuties(v, room) }, room.Keeper
+		return func(v command.View) ([]core.Draft, error) { return duty.OfRoom(v, room) }, room.Keeper
 	}
 	if offer := r.offers[id]; offer != nil {
-		return func(v command.View) ([]core.Draft, error) { return duty.Duties(v, offer) }, offer.Keeper
+		return func(v command.View) ([]core.Draft, error) { return duty.OfOffer(v, offer) }, offer.Keeper
 	}
 	return nil, keeper
 }

@@ -1,6 +1,7 @@
 package markettest
 
 import (
+	"context"
 	"maps"
 	"slices"
 	"time"
@@ -217,4 +218,9 @@ func (v view) Parts(about core.ID) ([]*core.Entry, error) {
 		}
 	}
 	return all, nil
+}
+
+// WithView implements [match.Source].
+func (d *Device) WithView(_ context.Context, read func(command.View) error) error {
+	return read(d.View())
 }

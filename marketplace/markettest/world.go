@@ -21,7 +21,7 @@ type Options struct {
 	// Now is the time at which the world is founded; [Start] when zero.
 	Now time.Time
 	// Founding is changed before it is used: other organisations, another cap.
-	Founding func(*rooms.Founding)
+	Founding func(*rooms.SystemFounding)
 	// Key returns the id of the n-th device (from 0) or, with invitation, the one-use key of the n-th invitation. Give it
 	// to use real keys. The default makes keys up.
 	Key func(n int, invitation bool) [32]byte
@@ -86,7 +86,7 @@ func NewWorldWith(tb TB, o Options) *World {
 	if err := f.Check(); err != nil {
 		tb.Fatalf("founding: %v", err)
 	}
-	w.Founder.Write(rooms.FoundingDrafts(f)...)
+	w.Founder.Write(rooms.SystemFoundingDrafts(f)...)
 	for i, v := range w.shared.verdicts[w.System().ID] {
 		tb.Fatalf("founding entry %d is not in effect: %+v", i, v)
 	}
@@ -94,8 +94,8 @@ func NewWorldWith(tb TB, o Options) *World {
 }
 
 // Founding returns what a world is founded with: real organisations and rents, an invented founder.
-func Founding(today core.Date) rooms.Founding {
-	return rooms.Founding{
+func Founding(today core.Date) rooms.SystemFounding {
+	return rooms.SystemFounding{
 		System: "Surrey Heartlands rehearsal", Person: "Maya Okafor", Org: "RA2", Rehearsal: true,
 		Roles: core.RoleCoordinator | core.RoleRegistrar | core.RoleLead | core.RoleHost,
 		Orgs: []members.RecordOrganisation{

@@ -104,7 +104,7 @@ func (y *year) checkPlans() {
 			}
 			if !slices.ContainsFunc(y.staff, func(c *colleague) bool {
 				actor, ok := sys.ActorOf(c.d.ID)
-				return ok && !c.gone && y.shownTo(c, actor, a, g) && len(arrivals.Ways(view{c.d, y.shared}, &g, id)) > 0
+				return ok && !c.gone && y.shownTo(c, actor, a, g) && len(arrivals.GapWays(view{c.d, y.shared}, &g, id)) > 0
 			}) {
 				y.breaks("forgotten", "%s’s newcomer who lands on %s lacks something, and nobody who is there may mend it: %+v", a.Facts.Org, a.Facts.At, g)
 			}

@@ -217,7 +217,7 @@ func (y *year) misstated(org string, day core.Date, unfinished bool) core.Date {
 		if list == nil || !unfinished && list.Through.Time().Month() == month.Time().Month() {
 			continue
 		}
-		for _, s := range nights.SelectStays(stays, nights.NightsFilter{GuestOrg: org, WithMonth: month}, y.System()) {
+		for _, s := range nights.SelectStays(stays, nights.Filter{GuestOrg: org, WithMonth: month}, y.System()) {
 			if !guestPays[s.Booking] {
 				told[month] -= s.Rent()
 			}
@@ -273,7 +273,7 @@ func (r *replica) statementsOf(org string, kinds ...string) (all []*core.Entry) 
 	return bookings.PaymentFactsOf(r.sys, core.Actor{}, all, org, core.MaxDate).Entries
 }
 
-func (r *replica) ledger(today core.Date) (all []bookings.Stay) {
+func (r *replica) ledger(today core.Date) (all []nights.Stay) {
 	for _, id := range r.births(core.AggregateRoom) {
 		if room := r.rooms[id]; room != nil {
 			all = append(all, StaysOf(r.sys, room, today)...)

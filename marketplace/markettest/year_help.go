@@ -215,7 +215,7 @@ func (y *year) answerInOwnTime(c *colleague, o *core.Offer, p *core.Pairing, r *
 	case o.Facts.Kind.OneOff():
 		if p.Facts.At < y.Instant() {
 			y.try(c, volunteers.FinishPairing{Pairing: p.ID, To: core.PairingDone})
-		} else if a := c.d.replica().arrivals[p.Facts.Arrival]; a != nil && o.Facts.Kind == core.OfferPickup && volunteers.Outdates(a, p) {
+		} else if a := c.d.replica().arrivals[p.Facts.Arrival]; a != nil && o.Facts.Kind == core.OfferPickup && volunteers.IsPickupOutdated(a, p) {
 			y.try(c, volunteers.StillGo{Pairing: p.ID, Lands: a.Facts.At, Airport: a.Facts.Airport})
 		}
 	case max(p.AnsweredAt, c.d.replica().arrivals[p.Facts.Arrival].Facts.At) < y.Instant()-(volunteers.BuddyDays-3)*oneDay:
@@ -255,7 +255,7 @@ func (y *year) performDuties(c *colleague) {
 	}
 	ours := func(p *core.Pairing) bool { return y.isOpen(p) && actor.Speaks(p.Facts.GuestOrg) }
 	for _, id := range idsWhere(r.offers, func(o *core.Offer) bool { return slices.ContainsFunc(o.Pairings, ours) }) {
-		c.d.Do(deciding(func(v command.View) ([]core.Draft, error) { return duty.Duties(v, r.offers[id]) }))
+		c.d.Do(deciding(func(v command.View) ([]core.Draft, error) { return duty.OfOffer(v, r.offers[id]) }))
 	}
 	recent := func(call core.Call) bool { return !call.Ended || call.At > y.Instant()-3*oneDay }
 	for _, id := range idsWhere(r.arrivals, func(a *core.Arrival) bool { return slices.ContainsFunc(a.Calls, recent) }) {

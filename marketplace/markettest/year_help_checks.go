@@ -152,7 +152,7 @@ func (y *year) checkNeed(n need) {
 	}
 	a, now := y.Arrival(n.who), y.Instant()
 	last := slices.MaxFunc(all, func(x, y help) int { return cmp.Compare(x.AskedAt, y.AskedAt) })
-	moved := slices.ContainsFunc(all, func(h help) bool { return h.ID == y.needs[n] && volunteers.Outdates(a, h.Pairing) })
+	moved := slices.ContainsFunc(all, func(h help) bool { return h.ID == y.needs[n] && volunteers.IsPickupOutdated(a, h.Pairing) })
 	switch {
 	case a.Closed, n.kind.OneOff() && (last.Facts.At <= now || last.Facts.At < a.Facts.At),
 		n.kind == core.OfferPickup && (a.Facts.At <= now || a.ArrangedFor(core.GapPickup) || moved), // see checkPickup

@@ -182,7 +182,7 @@ func (y *year) closeGap(c *colleague, arrival core.ID, g command.Gap) {
 		return // Home offers to record the move instead
 	}
 	var ways []command.Way
-	c.d.look(func(v command.View) { ways = arrivals.Ways(v, &g, arrival) })
+	c.d.look(func(v command.View) { ways = arrivals.GapWays(v, &g, arrival) })
 	random := y.random(c.n, y.newcomerOf(arrival).n)
 	for _, w := range ways {
 		switch do := w.Do.(type) {

@@ -152,8 +152,8 @@ func ManagedMember(v command.View, person core.ID) (*core.Person, error) {
 	return p, nil
 }
 
-// CopiesOf returns the copies of a statement that were made for the member's active devices.
-func CopiesOf(v command.View, p *core.Person, history []*core.Entry, of core.Ref) (copies []core.Ref) {
+// ContactCopiesOf returns the copies of a statement that were made for the member's active devices.
+func ContactCopiesOf(v command.View, p *core.Person, history []*core.Entry, of core.Ref) (copies []core.Ref) {
 	sys := v.System()
 	for _, e := range history {
 		f, ok := e.Fact.(*core.AddressCopied)
@@ -174,7 +174,7 @@ func openContact(v command.View, person core.ID, in core.Ref) (map[core.Field]st
 		return fields, err
 	}
 	history, err := v.Index().Contacts(person)
-	for _, ref := range CopiesOf(v, v.System().Persons[person], history, in) {
+	for _, ref := range ContactCopiesOf(v, v.System().Persons[person], history, in) {
 		if fields, err = v.Opened(ref); err != nil || len(fields) > 0 {
 			break
 		}

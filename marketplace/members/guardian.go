@@ -113,7 +113,7 @@ type NameGuardian struct {
 
 // Decide implements [command.Command].
 func (c NameGuardian) Decide(v command.View) ([]core.Draft, error) {
-	phone, badPhone := command.Needed("phone number", c.Phone, core.MaxName)
+	phone, badPhone := command.TidyRequired("phone number", c.Phone, core.MaxName)
 	hours, badHours := command.Tidy("description of the hours", c.Hours, core.MaxName)
 	if err := cmp.Or(badPhone, badHours, command.CheckNumbers("phone", c.Phone, "")); err != nil {
 		return nil, err
@@ -121,42 +121,7 @@ func (c NameGuardian) Decide(v command.View) ([]core.Draft, error) {
 	return command.StatementDraft(&c.GuardianNamed, phone+"\n"+hours), nil
 }
 
-// SealLetter writes a letter that only the holders of the keys can open: not its author, a ring or the recovery file. In
-// the log it looks like one from [bookings.WriteLetter].
-type SealLetter struct {
-	Keys   [][32]byte // X25519; at least one
-	Fields map[core.Field]string
-}
-
-// Decide implements [command.Command].
-func (c SealLetter) Decide(v command.View) ([]core.Draft, error) {
-	return []core.Draft{{
-		Fact:        &core.LetterWritten{},
-		Private:     core.Private{Seal: []core.Seal{{Class: core.ClassC, Keys: append([][32]byte{}, c.Keys...), Fields: c.Fields}}},
-		DeleteAfter: LetterKeptUntil(core.DateOf(v.Now())),
-	}}, nil
-}
-
-// LetterKeptUntil returns the last day of a letter. All kinds share it, because another date would reveal a concern.
-func LetterKeptUntil(written core.Date) core.Date { return min(written+LetterKept, core.MaxDate) }
-
 // GuardianReplyDue returns the day after which to chase an unanswered concern: 5 working days later.
 func GuardianReplyDue(written core.Date) core.Date {
 	return (command.AfterWorkingHours(core.StartOf(written+1), 5*24) - 1).Date()
-}
-
-// PackFacts is what an arrival pack needs beside the arrival's page and journey.
-type PackFacts struct {
-	OrgName   string
-	Guardians []string
-	SpeakUp   []Guardian // the guardians with their details
-	KeptDays  int        // see [core.System.Retention]
-	Words     command.Words
-	History   []*core.Entry // of the arrival, its volunteers' offers and the templates, oldest first
-	Listings  []*core.Entry // each version of the rooms that were booked for the arrival, oldest first
-
-	// When the number in [command.SettingLeadPhone] was last entered where there was none, and last replaced or removed.
-	PhoneAdded, PhoneReplaced core.Instant
-
-	OwnContact ContactHistory // the user's, which that number follows
 }

@@ -14,7 +14,7 @@ func MergesIn(sys *core.System, statements []*core.Entry) command.Merges {
 	if len(statements) == 0 {
 		return command.Merges{}
 	}
-	m, joined := command.Merges{Said: map[core.ID]*core.Entry{}, DuplicatesInner: map[core.ID][]core.ID{}}, map[core.ID]bool{}
+	m, joined := command.Merges{ByDuplicate: map[core.ID]*core.Entry{}, ByKept: map[core.ID][]core.ID{}}, map[core.ID]bool{}
 	for _, d := range sys.Devices {
 		joined[d.Person] = true
 	}
@@ -23,14 +23,14 @@ func MergesIn(sys *core.System, statements []*core.Entry) command.Merges {
 		switch {
 		case !ok || joined[f.Person] || !hasWorkedFor(sys, f.Person, f.Org):
 		case f.Into.IsZero():
-			delete(m.Said, f.Person)
-		case m.Said[f.Person] != nil: // two leads merged it while offline, and the first counts
+			delete(m.ByDuplicate, f.Person)
+		case m.ByDuplicate[f.Person] != nil: // two leads merged it while offline, and the first counts
 		case hasWorkedFor(sys, f.Into, f.Org) && m.Kept(f.Into) != f.Person:
-			m.Said[f.Person] = e
+			m.ByDuplicate[f.Person] = e
 		}
 	}
-	for _, id := range slices.SortedFunc(maps.Keys(m.Said), func(a, b core.ID) int { return slices.Compare(a[:], b[:]) }) {
-		m.DuplicatesInner[m.Kept(id)] = append(m.DuplicatesInner[m.Kept(id)], id)
+	for _, id := range slices.SortedFunc(maps.Keys(m.ByDuplicate), func(a, b core.ID) int { return slices.Compare(a[:], b[:]) }) {
+		m.ByKept[m.Kept(id)] = append(m.ByKept[m.Kept(id)], id)
 	}
 	return m
 }
@@ -45,26 +45,6 @@ func hasWorkedFor(s *core.System, person core.ID, org string) bool {
 type DuplicateRecord struct {
 	Person core.ID
 	Name   string
-}
-
-// WithoutDuplicates folds the names and email addresses of merged records into the ones that stay.
-func WithoutDuplicates(v command.View, all []KnownMember) ([]KnownMember, error) {
-	merges, err := v.Index().Merges()
-	if err != nil || len(merges.Said) == 0 {
-		return all, err
-	}
-	at := make(map[core.ID]int, len(all))
-	for i := range all {
-		at[all[i].ID] = i
-	}
-	for i := range all {
-		for _, id := range merges.Duplicates(all[i].ID) {
-			other := &all[at[id]]
-			all[i].Emails = slices.Concat(other.Emails, all[i].Emails)
-			all[i].Duplicates = append(all[i].Duplicates, *other)
-		}
-	}
-	return slices.DeleteFunc(all, func(m KnownMember) bool { return merges.Said[m.ID] != nil }), nil
 }
 
 // forDuplicates makes a member's merged records leave, return or change organisation with them, because those records
@@ -96,18 +76,4 @@ func (c RevokeDevice) forDuplicates(v command.View, person core.ID) ([]core.Draf
 		}
 	}
 	return ChangeRoles{Person: person, Org: sys.Persons[person].Org}.forDuplicates(v)
-}
-
-// ImportedRoles are the roles that a list may give. Any other is given to one person at a time.
-const ImportedRoles = core.RoleHost | core.RoleVolunteer
-
-// KnownMember is a member with the details that a list may know them by.
-type KnownMember struct {
-	*core.Person
-	Name    string
-	Contact ContactDetails
-	Emails  []string // every address that they have had, in lower case, so that an old list still finds them
-
-	FormerNames []string
-	Duplicates  []KnownMember // records that were merged into this one. Emails includes theirs
 }

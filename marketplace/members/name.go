@@ -25,7 +25,7 @@ func (c RenameMember) Decide(v command.View) ([]core.Draft, error) {
 		return nil, core.Errorf(core.NotAllowed, "You cannot change this person’s name. "+
 			"Ask them, a coordinator or your Settle registrar (who manages access) to do it.").On("name")
 	}
-	name, err := command.Needed("name", c.Name, core.MaxName)
+	name, err := command.TidyRequired("name", c.Name, core.MaxName)
 	if err != nil {
 		return nil, err
 	}

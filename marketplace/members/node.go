@@ -2,14 +2,16 @@ package members
 
 import (
 	"slices"
+	"strings"
+	"time"
 
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 )
 
-// Duties returns the reply that a named node owes.
-func Duties(v command.View, s *core.System) ([]core.Draft, error) {
-	if self := v.Actor().Device; !self.IsZero() && s.WasNamed(self) && !slices.Contains(s.Ready, self) {
+// NodeDuties returns the reply that a named node owes.
+func NodeDuties(v command.View, s *core.System) ([]core.Draft, error) {
+	if self := v.Actor().Device; !self.IsZero() && s.WasNamed(self) && !slices.Contains(s.NodesReady, self) {
 		return []core.Draft{{Fact: &core.NodeReady{System: s.ID}}}, nil
 	}
 	return nil, nil
@@ -25,7 +27,7 @@ type NameNode struct {
 func (c NameNode) Decide(v command.View) ([]core.Draft, error) {
 	sys := v.System()
 	owner, member := sys.ActorOf(c.Device)
-	for _, n := range sys.Named {
+	for _, n := range sys.NodesNamed {
 		if c.Stop && n.Device == c.Device {
 			owner.Org, member = n.Org, true
 		}
@@ -60,11 +62,6 @@ func NodeToHandTo(v command.View, e *core.Epoch, org string, again bool) (core.D
 	return node.Device, e.Begun && (again || replaced || !keptBefore)
 }
 
-// A node needs no lead's role, but then the fold only lets it fill free slots. So an offer goes to the node with the
-// greatest capacity, and the node keeps to Means. When most slots are used up, it lends the offer to a computer that can
-// free them.
-const SlotsBeforeFreeing = core.MaxCapacity * 4 / 5
-
 // WithoutHandOvers leaves out of a history the entries that only moved the record to another computer.
 func WithoutHandOvers(history []*core.Entry) []*core.Entry {
 	raising := map[core.Ref]bool{}
@@ -82,4 +79,32 @@ func WithoutHandOvers(history []*core.Entry) []*core.Entry {
 		}
 		return raising[e.Ref]
 	})
+}
+
+// MaxNodeAddresses limits the addresses that a node announces.
+const MaxNodeAddresses = 8
+
+// reannounceAfter is the interval at which a node repeats its announcement, to show that it still exists.
+const reannounceAfter = 30 * 24 * time.Hour
+
+// PlaceNode announces the addresses of this always-on device. It writes nothing if they were announced recently.
+type PlaceNode struct {
+	Addresses []string // as host:port, the best first
+}
+
+// Decide implements [command.Command].
+func (c PlaceNode) Decide(v command.View) ([]core.Draft, error) {
+	said := strings.Join(c.Addresses[:min(len(c.Addresses), MaxNodeAddresses)], " ")
+	if said == "" {
+		return nil, nil
+	}
+	for _, n := range v.System().NodesAnnounced {
+		if n.Device != v.Actor().Device || v.Now().Sub(n.At.Time()) > reannounceAfter {
+			continue
+		}
+		if text, err := v.Text(n.Placed); err != nil || text[core.FieldAddress] == said {
+			return nil, err
+		}
+	}
+	return []core.Draft{{Fact: &core.NodePlaced{}, Private: core.Private{Text: map[core.Field]string{core.FieldAddress: said}}}}, nil
 }

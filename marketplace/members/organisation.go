@@ -29,7 +29,7 @@ func (c RecordOrganisation) Decide(v command.View) ([]core.Draft, error) {
 	if !core.ValidOrgCode(c.Code) {
 		return nil, BadOrgCode(c.Code)
 	}
-	name, err := command.Needed("name of the organisation", c.Name, core.MaxLine)
+	name, err := command.TidyRequired("name of the organisation", c.Name, core.MaxLine)
 	if err != nil {
 		return nil, err
 	}
@@ -64,7 +64,7 @@ func (c RecordOrganisation) Draft(system core.ID) core.Draft {
 
 // BadOrgCode returns the error for a text that is not an ODS code.
 func BadOrgCode(code string) *core.Error {
-	return core.Errorf(core.Invalid, "%q is not an organisation code. Enter the ODS code in capital letters and numbers, like RA2.", core.Clip(code)).On("org")
+	return core.Errorf(core.Invalid, "%q is not an organisation code. Enter the ODS code in capital letters and numbers, like RA2.", core.Excerpt(code)).On("org")
 }
 
 // OrgNames names organisations: as the system recorded them, else as the reference data do. Both may be nil.

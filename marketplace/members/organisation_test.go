@@ -84,14 +84,14 @@ func TestChangeRolesIsRefused(t *testing.T) {
 func TestFoundingIsChecked(t *testing.T) {
 	cases := []struct {
 		name string
-		edit func(*rooms.Founding)
+		edit func(*rooms.SystemFounding)
 		want string
 	}{
-		{"sound", func(*rooms.Founding) {}, ""},
-		{"no name", func(f *rooms.Founding) { f.System = "" }, "Enter the name of the system."},
-		{"nobody", func(f *rooms.Founding) { f.Person = " " }, "Enter the name."},
-		{"an unknown organisation", func(f *rooms.Founding) { f.Org = "RDU" }, "There is no organisation with the code RDU in the list. Choose one of the 5 organisations listed."},
-		{"no organisation", func(f *rooms.Founding) { f.Org = "" }, `"" is not an organisation code. Enter the ODS code in capital letters and numbers, like RA2.`},
+		{"sound", func(*rooms.SystemFounding) {}, ""},
+		{"no name", func(f *rooms.SystemFounding) { f.System = "" }, "Enter the name of the system."},
+		{"nobody", func(f *rooms.SystemFounding) { f.Person = " " }, "Enter the name."},
+		{"an unknown organisation", func(f *rooms.SystemFounding) { f.Org = "RDU" }, "There is no organisation with the code RDU in the list. Choose one of the 5 organisations listed."},
+		{"no organisation", func(f *rooms.SystemFounding) { f.Org = "" }, `"" is not an organisation code. Enter the ODS code in capital letters and numbers, like RA2.`},
 	}
 	for _, c := range cases {
 		t.Run(c.name, func(t *testing.T) {

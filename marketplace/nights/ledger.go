@@ -9,12 +9,12 @@ import (
 	"settle.example/settle/marketplace/core"
 )
 
-// NightsBy is a set of what to group the ledger by.
-type NightsBy uint8
+// By is a set of what to group the ledger by.
+type By uint8
 
 // The groupings.
 const (
-	ByMonth NightsBy = 1 << iota
+	ByMonth By = 1 << iota
 	ByHostOrg
 	ByGuestOrg
 	ByArea
@@ -22,22 +22,22 @@ const (
 	BySupply
 )
 
-// NightsFilter restricts the ledger. Dates are half-open; zero is open.
-type NightsFilter struct {
+// Filter restricts the ledger. Dates are half-open; zero is open.
+type Filter struct {
 	From, To  core.Date
-	By        NightsBy
+	By        By
 	HostOrg   string
 	GuestOrg  string
 	Area      string
 	Group     string
 	Follow    bool      // count an organisation under its successor
 	WithMonth core.Date // Stays, for rent owed: only nights in the month of this date, whether or not they were empty
-	Supply    string    // see [bookings.Stay.SupplyCode]
+	Supply    string    // see [Stay.supplyCode]
 	Unnamed   bool      // Stays: titles and guests may be empty, because decrypting names is slow
 }
 
-// NightsRow is one group of the ledger, not yet suppressed. Rent includes nights on which a room waited for a late guest.
-type NightsRow struct {
+// Row is one group of the ledger, not yet suppressed. Rent includes nights on which a room waited for a late guest.
+type Row struct {
 	Month    core.Date // the first of the month
 	HostOrg  string
 	GuestOrg string
@@ -60,31 +60,31 @@ type NightsRow struct {
 	UncappedRent core.Pence // their part of Rent
 	AveragesFrom string     // the source and age of the averages behind Saving; only if the ledger is not grouped
 
-	Supply string // see [bookings.Stay.SupplyCode]
+	Supply string // see [Stay.supplyCode]
 	Hosts  int    // different hosts behind the nights slept; only if the ledger is grouped by supply
 }
 
-// NightsReport groups stays as a filter asks, in the order of month, host organisation, guest organisation, area, staff
+// Report groups stays as a filter asks, in the order of month, host organisation, guest organisation, area, staff
 // group and supply. Nights are counted by the month in which they begin. The rent of a part of a stay is what its nights add
 // to the rent of the stay, so that the parts of a stay add up to the penny however they are grouped.
-type NightsReport struct {
-	f      NightsFilter
+type Report struct {
+	f      Filter
 	follow follower
 	groups grouping
 }
 
-// NewNightsReport returns an empty report.
-func NewNightsReport(f NightsFilter, sys *core.System) *NightsReport {
-	return &NightsReport{f, follower{sys: sys, f: f, to: map[string]string{}}, newGrouping(f)}
+// NewReport returns an empty report.
+func NewReport(f Filter, sys *core.System) *Report {
+	return &Report{f, follower{sys: sys, f: f, to: map[string]string{}}, newGrouping(f)}
 }
 
 // CountAsOne makes a merged record the same person as the one that was kept. Call it before adding any stay.
-func (r *NightsReport) CountAsOne(merged, kept core.ID) {
+func (r *Report) CountAsOne(merged, kept core.ID) {
 	r.groups.ids[merged] = numberOf(r.groups.ids, kept)
 }
 
 // Add adds a stay to the report. It does not retain s.
-func (r *NightsReport) Add(s *bookings.Stay) {
+func (r *Report) Add(s *Stay) {
 	host, guest := r.follow.org(s.HostOrg), r.follow.org(s.GuestOrg)
 	if r.f.admits(s, host, guest) {
 		r.groups.add(s, host, guest)
@@ -92,7 +92,7 @@ func (r *NightsReport) Add(s *bookings.Stay) {
 }
 
 // Rows returns the grouped rows.
-func (r *NightsReport) Rows() []NightsRow {
+func (r *Report) Rows() []Row {
 	rows := r.groups.rows()
 	if len(rows) == 1 && r.follow.sys != nil {
 		rows[0].AveragesFrom = r.groups.used.origins(r.follow.sys)
@@ -102,16 +102,16 @@ func (r *NightsReport) Rows() []NightsRow {
 
 // SelectStays returns the stays behind a figure, clipped to the filter's dates, so that their nights and money add up
 // to it.
-func SelectStays(stays []bookings.Stay, f NightsFilter, sys *core.System) []bookings.Stay {
+func SelectStays(stays []Stay, f Filter, sys *core.System) []Stay {
 	follow := follower{sys: sys, f: f, to: map[string]string{}}
 	window := f.window()
-	var selected []bookings.Stay
+	var selected []Stay
 	for _, s := range stays {
 		if !f.admits(&s, follow.org(s.HostOrg), follow.org(s.GuestOrg)) {
 			continue
 		}
-		s.Began = s.FirstNight()
-		s.Paid, s.Planned = core.Some(s.Paid.Clip(window)), core.Some(s.Planned.Clip(window))
+		s.Began = s.firstNight()
+		s.Paid, s.Planned = core.RangeOrZero(s.Paid.Clip(window)), core.RangeOrZero(s.Planned.Clip(window))
 		if s.Paid.Nights() > 0 || s.Planned.Nights() > 0 {
 			selected = append(selected, s)
 		}
@@ -120,7 +120,7 @@ func SelectStays(stays []bookings.Stay, f NightsFilter, sys *core.System) []book
 }
 
 // window returns the nights that the filter asks for.
-func (f NightsFilter) window() core.Range {
+func (f Filter) window() core.Range {
 	w := core.Range{core.MinDate, core.MaxDate}
 	if !f.From.IsZero() {
 		w.From = f.From
@@ -135,15 +135,15 @@ func (f NightsFilter) window() core.Range {
 }
 
 // admits reports whether a stay matches the filter when counted under the organisations host and guest.
-func (f NightsFilter) admits(s *bookings.Stay, host, guest string) bool {
+func (f Filter) admits(s *Stay, host, guest string) bool {
 	return (f.HostOrg == "" || f.HostOrg == host) && (f.GuestOrg == "" || f.GuestOrg == guest) &&
-		(f.Area == "" || f.Area == s.Area) && (f.Group == "" || f.Group == s.Group) && (f.Supply == "" || f.Supply == s.SupplyCode())
+		(f.Area == "" || f.Area == s.Area) && (f.Group == "" || f.Group == s.Group) && (f.Supply == "" || f.Supply == s.supplyCode())
 }
 
 // follower maps an organisation to its successor if the filter asks for that.
 type follower struct {
 	sys *core.System
-	f   NightsFilter
+	f   Filter
 	to  map[string]string
 }
 
@@ -170,14 +170,14 @@ type groupKey struct {
 }
 
 type nightsGroup struct {
-	row NightsRow
+	row Row
 	// The numbers of the people, rooms and hosts in the group, with duplicates.
 	people, planned, rooms, hosts []int32
 }
 
 // grouping gathers stays into rows. It never looks at single nights: a stay of a year costs twelve steps.
 type grouping struct {
-	by     NightsBy
+	by     By
 	window core.Range
 	end    core.Date        // of the period; zero is open
 	words  map[string]int32 // 0 is none
@@ -190,15 +190,15 @@ type grouping struct {
 	used   averagesUsed
 }
 
-func newGrouping(f NightsFilter) grouping {
+func newGrouping(f Filter) grouping {
 	return grouping{
 		by: f.By, window: f.window(), end: f.To, used: averagesUsed{},
 		words: map[string]int32{"": 0}, keys: map[nightsKey]int32{}, groups: map[groupKey]*nightsGroup{}, ids: map[core.ID]int32{},
 	}
 }
 
-func (g *grouping) add(s *bookings.Stay, host, guest string) {
-	slept, planned := core.Some(s.Paid.Clip(g.window)), core.Some(s.Planned.Clip(g.window))
+func (g *grouping) add(s *Stay, host, guest string) {
+	slept, planned := core.RangeOrZero(s.Paid.Clip(g.window)), core.RangeOrZero(s.Planned.Clip(g.window))
 	all := core.Range{min(slept.From, planned.From), max(slept.To, planned.To)}
 	switch {
 	case slept == core.Range{}:
@@ -223,16 +223,16 @@ func (g *grouping) add(s *bookings.Stay, host, guest string) {
 	}
 	for m := core.MonthIndex(all.From); core.MonthStart(m) < all.To; m++ {
 		month := core.Range{core.MonthStart(m), core.MonthStart(m + 1)}
-		g.count(groupKey{key, int32(m) + 1}, s, core.Some(slept.Clip(month)), core.Some(planned.Clip(month)))
+		g.count(groupKey{key, int32(m) + 1}, s, core.RangeOrZero(slept.Clip(month)), core.RangeOrZero(planned.Clip(month)))
 	}
 }
 
-func (g *grouping) key(s *bookings.Stay, host, guest string) int32 {
+func (g *grouping) key(s *Stay, host, guest string) int32 {
 	var k nightsKey
 	for i, part := range [...]struct {
-		by   NightsBy
+		by   By
 		word string
-	}{{ByHostOrg, host}, {ByGuestOrg, guest}, {ByArea, s.Area}, {ByGroup, s.Group}, {BySupply, s.SupplyCode()}} {
+	}{{ByHostOrg, host}, {ByGuestOrg, guest}, {ByArea, s.Area}, {ByGroup, s.Group}, {BySupply, s.supplyCode()}} {
 		if g.by&part.by != 0 {
 			k[i] = numberOf(g.words, part.word)
 		}
@@ -250,8 +250,8 @@ func numberOf[K comparable](of map[K]int32, k K) int32 {
 	return n
 }
 
-// named reverses numberOf: it returns the values indexed by their numbers.
-func named[K comparable](of map[K]int32) []K {
+// keysInOrder reverses numberOf: it returns the values indexed by their numbers.
+func keysInOrder[K comparable](of map[K]int32) []K {
 	all := make([]K, len(of))
 	for k, n := range of {
 		all[n] = k
@@ -259,7 +259,7 @@ func named[K comparable](of map[K]int32) []K {
 	return all
 }
 
-func (g *grouping) count(key groupKey, s *bookings.Stay, slept, planned core.Range) {
+func (g *grouping) count(key groupKey, s *Stay, slept, planned core.Range) {
 	if slept.Nights() == 0 && planned.Nights() == 0 {
 		return
 	}
@@ -277,7 +277,7 @@ func (g *grouping) count(key groupKey, s *bookings.Stay, slept, planned core.Ran
 	if slept.Nights() == 0 {
 		return
 	}
-	rent, average := s.Cost(slept)
+	rent, average := s.cost(slept)
 	row.Rent += rent
 	row.Average += average
 	row.Saving += average - rent
@@ -288,14 +288,14 @@ func (g *grouping) count(key groupKey, s *bookings.Stay, slept, planned core.Ran
 	if count == 0 {
 		return
 	}
-	slept = s.OccupiedInner(slept)
+	slept = s.occupiedIn(slept)
 	row.Nights += count
-	row.NotedLater += min(count, s.NotedLater(slept, g.end))
+	row.NotedLater += min(count, s.notedLater(slept, g.end))
 	if s.SavingUnknown() {
 		row.NoAverage += count
 	}
 	if g.by == 0 {
-		s.EachSlept(slept, func(run core.Range) { g.used.add(s, run) })
+		s.eachSlept(slept, func(run core.Range) { g.used.add(s, run) })
 	}
 	group.people = g.appendPresent(group.people, s, slept)
 	group.rooms = append(group.rooms, g.room)
@@ -305,10 +305,10 @@ func (g *grouping) count(key groupKey, s *bookings.Stay, slept, planned core.Ran
 }
 
 // rows names the groups, counts each person and room once in each, and sorts.
-func (g *grouping) rows() []NightsRow {
-	keys, words := named(g.keys), named(g.words)
+func (g *grouping) rows() []Row {
+	keys, words := keysInOrder(g.keys), keysInOrder(g.words)
 	count := distinct{seen: make([]int32, len(g.ids))}
-	rows := make([]NightsRow, 0, len(g.groups))
+	rows := make([]Row, 0, len(g.groups))
 	for key, group := range g.groups {
 		row, k := group.row, keys[key.key]
 		row.HostOrg, row.GuestOrg, row.Area, row.Group = words[k[0]], words[k[1]], words[k[2]], words[k[3]]
@@ -319,7 +319,7 @@ func (g *grouping) rows() []NightsRow {
 		row.People, row.PlannedPeople, row.Rooms = count.of(group.people), count.of(group.planned), count.of(group.rooms)
 		rows = append(rows, row)
 	}
-	slices.SortFunc(rows, func(a, b NightsRow) int {
+	slices.SortFunc(rows, func(a, b Row) int {
 		return cmp.Or(cmp.Compare(a.Month, b.Month), cmp.Compare(a.HostOrg, b.HostOrg), cmp.Compare(a.GuestOrg, b.GuestOrg),
 			cmp.Compare(a.Area, b.Area), cmp.Compare(a.Group, b.Group), cmp.Compare(a.Supply, b.Supply))
 	})
@@ -362,102 +362,10 @@ func NotedLaterWords(n int, end core.Date) string {
 	return fmt.Sprintf("%d of these nights were recorded after %s.", n, after)
 }
 
-// EachStay calls take, reusing one Stay, for each booking of the room that has nights, and again if another guest's nights
-// interrupt it. Paid is [arrived, left), or runs to the booking's end if no departure is recorded; it never includes
-// tonight. A night counts if the calendar holds it, or if it was noted later and nobody else had the room. Planned is
-// the future nights of bookings that are accepted and not lapsed, confirmed or under way. The average is that of the
-// room's area in the cap version under which the rent was set. Two people in one room count as one night. Empty
-// nights are only known for a booking that has its guests' landings.
-func EachStay(sys *core.System, r *core.Room, today core.Date, take func(*bookings.Stay)) {
-	var s bookings.Stay
-	for _, b := range r.Bookings {
-		slept, planned := slept(b, today), planned(b, today)
-		var more []core.Range
-		if b.Noted != nil && len(b.Noted.Nights) > 1 {
-			more = b.Noted.Nights[1:]
-		}
-		if slept.Nights() <= 0 && planned.Nights() <= 0 {
-			continue
-		}
-		s = bookings.Stay{
-			Booking: b.ID, Room: r.ID, HostOrg: r.Facts.HostOrg, GuestOrg: b.Facts.GuestOrg, Area: b.Area,
-			Paid: slept, Planned: planned, Week: b.Week, People: len(b.Facts.People), Persons: b.Facts.People,
-			Supply: r.Facts.Supply, Home: r.Facts.Home, HostID: r.HostPerson(), Cap: b.Cap,
-		}
-		if s.Group, s.Left = b.StaffGroup(), b.GuestsLeft; len(s.Left) > 0 {
-			s.Persons = slices.DeleteFunc(slices.Clone(s.Persons), b.NeverStayed)
-			s.People = len(s.Persons)
-		}
-		if s.Dues = b.Dues; len(s.Dues) > 0 && !b.ArrivedOn.IsZero() {
-			s.EmptyUntil = bookings.EmptyUntil(b.Dates, b.ArrivedOn, s.Dues)
-		}
-		s.AvgWeek, s.Late = sys.AverageUnder(b.Cap, b.Area, b.Included), b.Late
-		for _, was := range b.Earlier {
-			was.AvgWeek = sys.AverageUnder(was.Cap, b.Area, b.Included)
-			s.Earlier = append(s.Earlier, was)
-		}
-		if r.Facts.OfOrganisation() {
-			s.SetAsideUncapped(sys, b.Included)
-		}
-		if b.Noted != nil {
-			s.NotedOn = b.Noted.On
-		}
-		take(&s)
-		for _, nights := range more {
-			if s.Paid, s.Planned = core.Some(core.Range{nights.From, min(nights.To, today)}), (core.Range{}); s.Paid.Nights() > 0 {
-				take(&s)
-			}
-		}
-	}
-}
-
-// slept returns the nights slept so far, or the zero range. For a noted stay it returns only the first continuous
-// range.
-func slept(b *core.Booking, today core.Date) core.Range {
-	if b.Noted != nil {
-		if len(b.Noted.Nights) == 0 {
-			return core.Range{}
-		}
-		first := b.Noted.Nights[0]
-		return core.Some(core.Range{first.From, min(first.To, today)})
-	}
-	if b.ArrivedOn.IsZero() {
-		return core.Range{}
-	}
-	to := b.Dates.To
-	if !b.LeftOn.IsZero() {
-		to = b.LeftOn
-	}
-	return core.Some(core.Range{b.ArrivedOn, min(to, today)}.Clip(b.Held))
-}
-
-// planned returns the nights agreed and still to come.
-func planned(b *core.Booking, today core.Date) core.Range {
-	switch b.State {
-	case core.StateAccepted:
-		if b.ConfirmBy.Date() < today {
-			return core.Range{}
-		}
-	case core.StateConfirmed, core.StateArrived:
-	default:
-		return core.Range{}
-	}
-	return core.Some(core.Range{max(b.Dates.From, today), b.Dates.To})
-}
-
-// SleptBy returns the nights slept before a day and all the rent until then, as reports count them.
-func SleptBy(b *core.Booking, today core.Date) (nights int, rent core.Pence) {
-	EachStay(&core.System{}, &core.Room{Bookings: []*core.Booking{b}}, today, func(s *bookings.Stay) {
-		nights += s.Occupied().Nights()
-		rent += s.Rent()
-	})
-	return nights, rent
-}
-
 // appendPresent adds the numbers of the stay's people, except those who had left before the nights or landed after them.
-func (g *grouping) appendPresent(to []int32, s *bookings.Stay, nights core.Range) []int32 {
+func (g *grouping) appendPresent(to []int32, s *Stay, nights core.Range) []int32 {
 	for i, person := range s.Persons {
-		if bookings.OwnNights(nights, person, s.Left).Nights() > 0 && !s.LandsAfter(person, nights) {
+		if bookings.OwnNights(nights, person, s.Left).Nights() > 0 && !s.landsAfter(person, nights) {
 			to = append(to, g.party[i])
 		}
 	}
@@ -465,4 +373,4 @@ func (g *grouping) appendPresent(to []int32, s *bookings.Stay, nights core.Range
 }
 
 // SavingUnknown reports whether none of the nights slept has an average to compare with.
-func (r NightsRow) SavingUnknown() bool { return r.NoAverage > 0 && r.NoAverage+r.Uncapped == r.Nights }
+func (r Row) SavingUnknown() bool { return r.NoAverage > 0 && r.NoAverage+r.Uncapped == r.Nights }

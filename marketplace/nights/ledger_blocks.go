@@ -3,14 +3,13 @@ package nights
 import (
 	"slices"
 
-	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 )
 
 // BlockEnds cuts time into whole quarters, joins them until each block has enough guests, and returns the day after each
 // block that has ended. It starts with the blocks that papers have already used, so that no later news can move those.
-func BlockEnds(fixed []core.Date, stays []bookings.Stay, enough int, today core.Date) []core.Date {
+func BlockEnds(fixed []core.Date, stays []Stay, enough int, today core.Date) []core.Date {
 	const quarter = 3
 	today = min(max(today, core.MinDate), core.MaxDate)
 	ends := slices.DeleteFunc(slices.Clone(fixed), func(end core.Date) bool { return end > today })
@@ -26,7 +25,7 @@ func BlockEnds(fixed []core.Date, stays []bookings.Stay, enough int, today core.
 	return ends
 }
 
-func earliestNight(stays []bookings.Stay, latest core.Date) core.Date {
+func earliestNight(stays []Stay, latest core.Date) core.Date {
 	for i := range stays {
 		if stays[i].Occupied().Nights() > 0 {
 			latest = min(latest, stays[i].Occupied().From)
@@ -58,13 +57,13 @@ func (c FixBlocks) Decide(v command.View) ([]core.Draft, error) {
 }
 
 // guestsKnownIn counts the guests who had a night in a period, going by what was recorded before it ended.
-func guestsKnownIn(stays []bookings.Stay, period core.Range) int {
+func guestsKnownIn(stays []Stay, period core.Range) int {
 	guests := map[core.ID]bool{}
 	for i := range stays {
 		s := &stays[i]
-		nights := core.Some(s.Occupied().Clip(period))
+		nights := core.RangeOrZero(s.Occupied().Clip(period))
 		importedLater := s.Imported != nil && s.NotedOn >= period.To
-		if importedLater || nights.Nights() <= s.NotedLater(nights, period.To) {
+		if importedLater || nights.Nights() <= s.notedLater(nights, period.To) {
 			continue
 		}
 		for _, guest := range s.Persons {

@@ -19,7 +19,7 @@ func TestADepartureEndsTheNightsBeforeTheCalendarReleasesThem(t *testing.T) {
 	m.Lead.Do(bookings.MarkLeft{Booking: id, On: fixture.Day(12, 14)})
 	expect.Equal(t, m.Booking(id).Held, m.Dates)
 
-	stay := markettest.StaysOf(m.System(), m.Room(m.RoomInner), fixture.Day(2, 1))[0]
+	stay := markettest.StaysOf(m.System(), m.Room(m.RoomID), fixture.Day(2, 1))[0]
 	expect.Equal(t, stay.Paid, fixture.Nights(fixture.Day(12, 7), fixture.Day(12, 14)))
 	expect.Equal(t, stay.Rent(), 11000)
 }
@@ -29,7 +29,7 @@ func TestNightsThatTheHostTookBackAreNotSlept(t *testing.T) {
 	id := m.Booked()
 	m.AdvanceTo(fixture.Day(12, 8))
 	m.Lead.Do(bookings.MarkArrived{Booking: id, On: fixture.Day(12, 7)})
-	room, b := *m.Room(m.RoomInner), *m.Booking(id)
+	room, b := *m.Room(m.RoomID), *m.Booking(id)
 	b.State, b.Held.To = core.StateConflict, fixture.Day(12, 21)
 	room.Bookings = []*core.Booking{&b}
 	expect.Equal(t, markettest.StaysOf(m.System(), &room, fixture.Day(2, 1))[0].Paid, fixture.Nights(fixture.Day(12, 7), fixture.Day(12, 21)))
@@ -37,9 +37,9 @@ func TestNightsThatTheHostTookBackAreNotSlept(t *testing.T) {
 
 func TestAnAcceptanceIsPlannedUntilItsLastDayEnds(t *testing.T) {
 	m := fixture.NewMarket(t)
-	id := m.Lead.Request(m.RoomInner, m.ArrivalInner, m.Dates)
+	id := m.Lead.Request(m.RoomID, m.ArrivalID, m.Dates)
 	m.Host.Do(bookings.AcceptBooking{Booking: id})
 	last := m.Booking(id).ConfirmBy.Date()
-	expect.Len(t, markettest.StaysOf(m.System(), m.Room(m.RoomInner), last), 1)
-	expect.Len(t, markettest.StaysOf(m.System(), m.Room(m.RoomInner), last+1), 0)
+	expect.Len(t, markettest.StaysOf(m.System(), m.Room(m.RoomID), last), 1)
+	expect.Len(t, markettest.StaysOf(m.System(), m.Room(m.RoomID), last+1), 0)
 }

@@ -21,11 +21,11 @@ import (
 func TestStaysOf(t *testing.T) {
 	m := fixture.NewMarket(t)
 	id := m.Booked() // 7 December to 4 January
-	stay := func(today core.Date) bookings.Stay {
+	stay := func(today core.Date) nights.Stay {
 		t.Helper()
-		stays := markettest.StaysOf(m.System(), m.Room(m.RoomInner), today)
+		stays := markettest.StaysOf(m.System(), m.Room(m.RoomID), today)
 		if len(stays) == 0 {
-			return bookings.Stay{}
+			return nights.Stay{}
 		}
 		return stays[0]
 	}
@@ -39,7 +39,7 @@ func TestStaysOf(t *testing.T) {
 	expect.Equal(t, s.Week, 11000)
 	expect.Equal(t, s.AvgWeek, 13079)
 	expect.Equal(t, s.People, 1)
-	expect.Equal(t, s.Persons, []core.ID{m.ArrivalInner})
+	expect.Equal(t, s.Persons, []core.ID{m.ArrivalID})
 	if s := stay(fixture.Day(12, 10)); s.Planned != fixture.Nights(fixture.Day(12, 10), m.Dates.To) || s.Paid.Nights() != 0 {
 		t.Errorf("nobody said that the guest came, and %v were slept, %v are planned", s.Paid, s.Planned)
 	}
@@ -62,8 +62,8 @@ func TestStaysOf(t *testing.T) {
 
 func TestPlannedNightsLapse(t *testing.T) {
 	m := fixture.NewMarket(t)
-	id := m.Lead.Request(m.RoomInner, m.ArrivalInner, m.Dates)
-	count := func() int { return len(markettest.StaysOf(m.System(), m.Room(m.RoomInner), m.Today())) }
+	id := m.Lead.Request(m.RoomID, m.ArrivalID, m.Dates)
+	count := func() int { return len(markettest.StaysOf(m.System(), m.Room(m.RoomID), m.Today())) }
 	if count() != 0 {
 		t.Error("a request counts as planned")
 	}
@@ -79,9 +79,9 @@ func TestPlannedNightsLapse(t *testing.T) {
 
 // stays is a ledger of three stays: two people of RTP in one room of RXX over a change of months, one of them again in
 // January, and a doctor of RA2.
-func stays() []bookings.Stay {
+func stays() []nights.Stay {
 	ada, chi, bob := core.ID{1}, core.ID{2}, core.ID{3}
-	return []bookings.Stay{
+	return []nights.Stay{
 		{
 			Booking: core.ID{11}, Room: core.ID{21}, HostOrg: "RXX", GuestOrg: "RTP", Area: "Guildford", Group: "nurse", Paid: fixture.Nights(fixture.Day(11, 25), fixture.Day(12, 9)),
 			Planned: fixture.Nights(fixture.Day(12, 9), fixture.Day(12, 12)), Week: 10000, AvgWeek: 13079, People: 2, Persons: []core.ID{ada, chi},
@@ -101,36 +101,36 @@ func TestGroupNights(t *testing.T) {
 	sys := markettest.NewWorld(t).System()
 	for _, c := range []struct {
 		name string
-		f    nights.NightsFilter
+		f    nights.Filter
 		want []string
 	}{
-		{"all in one", nights.NightsFilter{}, []string{"22 slept, 35 planned, 3 and 3 people, 2 rooms, 3 stays, £315.71 of £408.08, saved £92.37"}},
-		{"by month", nights.NightsFilter{By: nights.ByMonth}, []string{
+		{"all in one", nights.Filter{}, []string{"22 slept, 35 planned, 3 and 3 people, 2 rooms, 3 stays, £315.71 of £408.08, saved £92.37"}},
+		{"by month", nights.Filter{By: nights.ByMonth}, []string{
 			"2026-11 6 slept, 0 planned, 2 and 0 people, 1 rooms, 1 stays, £85.71 of £112.11, saved £26.40",
 			"2026-12 9 slept, 33 planned, 3 and 3 people, 2 rooms, 2 stays, £130.00 of £165.18, saved £35.18",
 			"2027-01 7 slept, 2 planned, 1 and 1 people, 1 rooms, 2 stays, £100.00 of £130.79, saved £30.79",
 		}},
-		{"by host organisation", nights.NightsFilter{By: nights.ByHostOrg}, []string{
+		{"by host organisation", nights.Filter{By: nights.ByHostOrg}, []string{
 			"QXU 1 slept, 32 planned, 1 and 1 people, 1 rooms, 1 stays, £15.71 of £15.71, saved £0.00",
 			"RXX 21 slept, 3 planned, 2 and 2 people, 1 rooms, 2 stays, £300.00 of £392.37, saved £92.37",
 		}},
-		{"under its successor", nights.NightsFilter{By: nights.ByHostOrg, Follow: true, HostOrg: "S9B9J"}, []string{
+		{"under its successor", nights.Filter{By: nights.ByHostOrg, Follow: true, HostOrg: "S9B9J"}, []string{
 			"S9B9J 1 slept, 32 planned, 1 and 1 people, 1 rooms, 1 stays, £15.71 of £15.71, saved £0.00",
 		}},
-		{"by area and group", nights.NightsFilter{By: nights.ByArea | nights.ByGroup}, []string{
+		{"by area and group", nights.Filter{By: nights.ByArea | nights.ByGroup}, []string{
 			"Guildford nurse 21 slept, 3 planned, 2 and 2 people, 1 rooms, 2 stays, £300.00 of £392.37, saved £92.37",
 			"Walton doctor 1 slept, 32 planned, 1 and 1 people, 1 rooms, 1 stays, £15.71 of £15.71, saved £0.00",
 		}},
-		{"of one guest organisation", nights.NightsFilter{By: nights.ByGuestOrg, GuestOrg: "RTP"}, []string{
+		{"of one guest organisation", nights.Filter{By: nights.ByGuestOrg, GuestOrg: "RTP"}, []string{
 			"RTP 21 slept, 3 planned, 2 and 2 people, 1 rooms, 2 stays, £300.00 of £392.37, saved £92.37",
 		}},
-		{"of one group and area", nights.NightsFilter{Group: "doctor", Area: "Walton"}, []string{
+		{"of one group and area", nights.Filter{Group: "doctor", Area: "Walton"}, []string{
 			"1 slept, 32 planned, 1 and 1 people, 1 rooms, 1 stays, £15.71 of £15.71, saved £0.00",
 		}},
-		{"half open dates", nights.NightsFilter{From: fixture.Day(12, 1), To: fixture.Day(12, 9)}, []string{
+		{"half open dates", nights.Filter{From: fixture.Day(12, 1), To: fixture.Day(12, 9)}, []string{
 			"9 slept, 7 planned, 3 and 1 people, 2 rooms, 2 stays, £130.00 of £165.18, saved £35.18",
 		}},
-		{"nobody", nights.NightsFilter{GuestOrg: "none"}, nil},
+		{"nobody", nights.Filter{GuestOrg: "none"}, nil},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			var got []string
@@ -152,7 +152,7 @@ func TestGroupNights(t *testing.T) {
 
 func TestSelectStays(t *testing.T) {
 	sys := markettest.NewWorld(t).System()
-	got := nights.SelectStays(stays(), nights.NightsFilter{WithMonth: fixture.Day(12, 24)}, sys)
+	got := nights.SelectStays(stays(), nights.Filter{WithMonth: fixture.Day(12, 24)}, sys)
 	expect.Len(t, got, 2)
 	expect.Equal(t, got[0].Paid, fixture.Nights(fixture.Day(12, 1), fixture.Day(12, 9)))
 	expect.Equal(t, got[0].Planned, fixture.Nights(fixture.Day(12, 9), fixture.Day(12, 12)))
@@ -160,13 +160,13 @@ func TestSelectStays(t *testing.T) {
 }
 
 // someStays is a ledger of any shape.
-func someStays(random *rand.Rand, n int) []bookings.Stay {
-	all := make([]bookings.Stay, n)
+func someStays(random *rand.Rand, n int) []nights.Stay {
+	all := make([]nights.Stay, n)
 	for i := range all {
 		from := fixture.Day(8, 1) + core.Date(random.IntN(700))
 		left := from + core.Date(1+random.IntN(55))
 		person := core.ID{byte(random.IntN(256)), byte(random.IntN(256)), byte(random.IntN(100))}
-		all[i] = bookings.Stay{
+		all[i] = nights.Stay{
 			Booking: core.ID{byte(i), byte(i >> 8), byte(i >> 16)}, HostOrg: []string{"RA2", "RXX", "RTP"}[random.IntN(3)],
 			GuestOrg: []string{"RA2", "RXX", "RTP"}[random.IntN(3)], Area: []string{"Guildford", "Walton"}[random.IntN(2)],
 			Group: []string{"nurse", "doctor", "ahp"}[random.IntN(3)], Week: core.Pence(8000 + random.IntN(4000)), AvgWeek: 13079,
@@ -180,7 +180,7 @@ func someStays(random *rand.Rand, n int) []bookings.Stay {
 // each figure.
 func TestGroupsAddUp(t *testing.T) {
 	sys := markettest.NewWorld(t).System()
-	sum := func(rows []nights.NightsRow) (r nights.NightsRow) {
+	sum := func(rows []nights.Row) (r nights.Row) {
 		for _, row := range rows {
 			r.Nights, r.Planned, r.Rent, r.Average, r.Saving = r.Nights+row.Nights, r.Planned+row.Planned, r.Rent+row.Rent, r.Average+row.Average, r.Saving+row.Saving
 		}
@@ -188,15 +188,15 @@ func TestGroupsAddUp(t *testing.T) {
 	}
 	rapid.Check(t, func(t *rapid.T) {
 		all := someStays(rand.New(rand.NewPCG(rapid.Uint64().Draw(t, "seed"), 3)), rapid.IntRange(0, 60).Draw(t, "stays"))
-		by := nights.NightsBy(rapid.IntRange(0, 31).Draw(t, "by"))
+		by := nights.By(rapid.IntRange(0, 31).Draw(t, "by"))
 		cut := fixture.Day(8, 1) + core.Date(rapid.IntRange(0, 750).Draw(t, "cut"))
-		whole := sum(markettest.GroupNights(all, nights.NightsFilter{}, sys))
-		expect.Equal(t, sum(markettest.GroupNights(all, nights.NightsFilter{By: by}, sys)), whole)
-		before := markettest.GroupNights(all, nights.NightsFilter{By: by, To: cut}, sys)
-		after := markettest.GroupNights(all, nights.NightsFilter{By: by, From: cut}, sys)
+		whole := sum(markettest.GroupNights(all, nights.Filter{}, sys))
+		expect.Equal(t, sum(markettest.GroupNights(all, nights.Filter{By: by}, sys)), whole)
+		before := markettest.GroupNights(all, nights.Filter{By: by, To: cut}, sys)
+		after := markettest.GroupNights(all, nights.Filter{By: by, From: cut}, sys)
 		expect.Equal(t, sum(slices.Concat(before, after)), whole)
 		n := 0
-		for _, s := range nights.SelectStays(all, nights.NightsFilter{From: cut}, sys) {
+		for _, s := range nights.SelectStays(all, nights.Filter{From: cut}, sys) {
 			n += s.Paid.Nights()
 		}
 		if n != sum(after).Nights {
@@ -208,10 +208,10 @@ func TestGroupsAddUp(t *testing.T) {
 func BenchmarkGroupNights(b *testing.B) {
 	all := someStays(rand.New(rand.NewPCG(1, 4)), 36_000)
 	sys := markettest.NewWorld(b).System()
-	for _, by := range []nights.NightsBy{nights.ByMonth, nights.ByMonth | nights.ByHostOrg | nights.ByGuestOrg | nights.ByArea | nights.ByGroup} {
+	for _, by := range []nights.By{nights.ByMonth, nights.ByMonth | nights.ByHostOrg | nights.ByGuestOrg | nights.ByArea | nights.ByGroup} {
 		b.Run(fmt.Sprintf("by=%d", by), func(b *testing.B) {
 			for b.Loop() {
-				markettest.GroupNights(all, nights.NightsFilter{By: by, Follow: true}, sys)
+				markettest.GroupNights(all, nights.Filter{By: by, Follow: true}, sys)
 			}
 		})
 	}

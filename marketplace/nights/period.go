@@ -6,36 +6,36 @@ import "settle.example/settle/marketplace/core"
 
 // Keys of the periods, for routes.
 const (
-	All         = "all"
-	LastQuarter = "quarter"
-	ThisYear    = "this"
-	LastYear    = "last"
-	Recent      = "recent" // this month and the 11 before it
+	PeriodAll         = "all"
+	PeriodLastQuarter = "quarter"
+	PeriodThisYear    = "this"
+	PeriodLastYear    = "last"
+	PeriodRecent      = "recent" // this month and the 11 before it
 )
 
-// Named is a period. That of all dates has no days.
-type Named struct {
+// Period is a period. That of all dates has no days.
+type Period struct {
 	Key, Label string
 	Days       core.Range
 }
 
-// On returns the periods as they are on a day.
-func On(today core.Date) []Named {
+// PeriodsOn returns the periods as they are on a day.
+func PeriodsOn(today core.Date) []Period {
 	year, month, _ := today.Time().Date()
 	quarter := month - (month-1)%3
 	financial := today.FinancialYear()
-	return []Named{
-		{All, "All dates", core.Range{}},
-		{LastQuarter, "Last quarter", core.Range{From: core.NewDate(year, quarter-3, 1), To: core.NewDate(year, quarter, 1)}},
-		{ThisYear, "This financial year", financial},
-		{LastYear, "Last financial year", (financial.From - 1).FinancialYear()},
-		{Recent, "Last 12 months", core.Range{From: core.NewDate(year-1, month+1, 1), To: core.NewDate(year, month+1, 1)}},
+	return []Period{
+		{PeriodAll, "All dates", core.Range{}},
+		{PeriodLastQuarter, "Last quarter", core.Range{From: core.NewDate(year, quarter-3, 1), To: core.NewDate(year, quarter, 1)}},
+		{PeriodThisYear, "This financial year", financial},
+		{PeriodLastYear, "Last financial year", (financial.From - 1).FinancialYear()},
+		{PeriodRecent, "Last 12 months", core.Range{From: core.NewDate(year-1, month+1, 1), To: core.NewDate(year, month+1, 1)}},
 	}
 }
 
-// Days returns the days of a period. An unknown key gives all dates.
-func Days(key string, today core.Date) core.Range {
-	for _, p := range On(today) {
+// PeriodDays returns the days of a period. An unknown key gives all dates.
+func PeriodDays(key string, today core.Date) core.Range {
+	for _, p := range PeriodsOn(today) {
 		if p.Key == key {
 			return p.Days
 		}
@@ -43,8 +43,8 @@ func Days(key string, today core.Date) core.Range {
 	return core.Range{}
 }
 
-// Words describes some days, such as "1 July 2026 to 30 September 2026". They need no first day.
-func Words(days core.Range) string {
+// PeriodWords describes some days, such as "1 July 2026 to 30 September 2026". They need no first day.
+func PeriodWords(days core.Range) string {
 	if days.From.IsZero() {
 		return "up to " + (days.To - 1).Long()
 	}

@@ -7,7 +7,6 @@ import (
 	"sort"
 	"strings"
 
-	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/rooms"
@@ -91,7 +90,7 @@ func TaxNotes(today core.Date) []string {
 		rooms.RuleText(today, "council_tax"), rooms.RuleText(today, "capital_gains"),
 		"Settle works out your income from the nights that guests stay. " +
 			"When you work out your tax under the Rent a Room scheme, use the actual amounts and dates of payments. " +
-			strings.TrimSpace("This is not tax advice. "+rooms.StaleNote(today)),
+			strings.TrimSpace("This is not tax advice. "+rooms.StaleRuleNote(today)),
 	}
 }
 
@@ -104,7 +103,7 @@ type HostIncome struct {
 	Earned  core.Pence // of Amount, for the nights slept
 	Other   bool       // not under Rent a Room
 
-	Calculation string     // of Amount; see [bookings.Calculation]
+	Calculation string     // of Amount; see [RentCalculation]
 	Dates       core.Range // of its nights in the year
 }
 
@@ -121,7 +120,7 @@ func RentARoomLimit(shared bool, on core.Date) core.Pence {
 type Lettings struct {
 	Homes []*core.Home
 	Rooms []*core.Room
-	Stays []bookings.Stay
+	Stays []Stay
 
 	Unrecorded []core.Range // see [HostYear]
 }
@@ -154,14 +153,14 @@ func (l *Lettings) Years(today core.Date) []HostYear {
 }
 
 // byPremises splits the stays into nights in the main home and nights elsewhere. A host may move out during a stay.
-func (l *Lettings) byPremises() (main, other []bookings.Stay) {
+func (l *Lettings) byPremises() (main, other []Stay) {
 	for _, s := range l.Stays {
 		r := l.room(s.Room)
-		s.Began = s.FirstNight()
+		s.Began = s.firstNight()
 		from := core.MinDate
 		for _, next := range append(slices.Clip(r.Declarations), core.Declaration{Since: core.MaxDate}) {
 			part, days := s, core.Range{from, next.Since}
-			part.Paid, part.Planned = core.Some(s.Paid.Clip(days)), core.Some(s.Planned.Clip(days))
+			part.Paid, part.Planned = core.RangeOrZero(s.Paid.Clip(days)), core.RangeOrZero(s.Planned.Clip(days))
 			if r.PremisesOn(from).RentARoom() {
 				main = append(main, part)
 			} else {
@@ -180,10 +179,10 @@ func (l *Lettings) room(id core.ID) *core.Room {
 	return &core.Room{}
 }
 
-func (l *Lettings) year(year core.Range, main, other []bookings.Stay) HostYear {
+func (l *Lettings) year(year core.Range, main, other []Stay) HostYear {
 	h := HostYear{Year: yearName(year), From: year.From, To: year.To}
 	for _, nights := range l.Unrecorded {
-		h.Unrecorded += core.Some(nights.Clip(year)).Nights()
+		h.Unrecorded += core.RangeOrZero(nights.Clip(year)).Nights()
 	}
 	let := map[core.ID]bool{}
 	for i := range main {
@@ -228,21 +227,21 @@ func (l *Lettings) mayBeMain(h *core.Home, on core.Date) bool {
 }
 
 // add counts a stay's nights of the year, and reports whether it has any.
-func (y *HostYear) add(s *bookings.Stay, other bool) bool {
+func (y *HostYear) add(s *Stay, other bool) bool {
 	year := core.Range{y.From, y.To}
-	slept, planned := core.Some(s.Paid.Clip(year)), core.Some(s.Planned.Clip(year))
+	slept, planned := core.RangeOrZero(s.Paid.Clip(year)), core.RangeOrZero(s.Planned.Clip(year))
 	nights := slept.Nights() + planned.Nights()
 	if nights == 0 {
 		return false
 	}
-	earned := s.Income(slept)
-	amount := earned + s.Income(planned)
+	earned := s.income(slept)
+	amount := earned + s.income(planned)
 	if other {
 		y.OtherEarned, y.OtherExpected, y.OtherNights = y.OtherEarned+earned, y.OtherExpected+amount, y.OtherNights+slept.Nights()
 	} else {
 		y.Earned, y.Expected, y.Nights = y.Earned+earned, y.Expected+amount, y.Nights+slept.Nights()
 	}
-	y.NotedLater += s.NotedLater(slept, year.To)
+	y.NotedLater += s.notedLater(slept, year.To)
 	n := len(y.PerBooking)
 	if n == 0 || s.Imported != nil || y.PerBooking[n-1].Booking != s.Booking || y.PerBooking[n-1].Other != other {
 		y.PerBooking = append(y.PerBooking, HostIncome{Booking: s.Booking, Title: s.Title, Other: other})
@@ -251,18 +250,18 @@ func (y *HostYear) add(s *bookings.Stay, other bool) bool {
 	row.Nights, row.Amount, row.Earned = row.Nights+nights, row.Amount+amount, row.Earned+earned
 	for _, part := range append(s.ByRent(slept), s.ByRent(planned)...) {
 		row.Dates = core.Range{cmp.Or(row.Dates.From, part.Nights.From), part.Nights.To}
-		row.Calculation = bookings.Calculation(row.Calculation, part.Nights.Nights(), part.Week, part.Rent)
+		row.Calculation = RentCalculation(row.Calculation, part.Nights.Nights(), part.Week, part.Rent)
 	}
 	return true
 }
 
 // crossing returns the first night of the year with which income passes the limit.
-func crossing(stays []bookings.Stay, year core.Range, limit core.Pence) core.Date {
+func crossing(stays []Stay, year core.Range, limit core.Pence) core.Date {
 	through := func(night core.Date) (sum core.Pence) {
 		upTo := core.Range{year.From, night + 1}
 		for i := range stays {
 			s := &stays[i]
-			sum += s.Income(s.Paid.Clip(upTo)) + s.Income(s.Planned.Clip(upTo))
+			sum += s.income(s.Paid.Clip(upTo)) + s.income(s.Planned.Clip(upTo))
 		}
 		return sum
 	}

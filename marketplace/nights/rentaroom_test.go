@@ -8,15 +8,15 @@ import (
 	"pgregory.net/rapid"
 
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/markettest/fixture"
+	"settle.example/settle/marketplace/nights"
 )
 
 func TestHostYears(t *testing.T) {
 	april := func(year, d int) core.Date { return core.NewDate(year, time.April, d) }
-	stay := func(slept, planned core.Range, week core.Pence) bookings.Stay {
-		return bookings.Stay{Booking: core.ID{byte(week)}, Paid: slept, Planned: planned, Week: week}
+	stay := func(slept, planned core.Range, week core.Pence) nights.Stay {
+		return nights.Stay{Booking: core.ID{byte(week)}, Paid: slept, Planned: planned, Week: week}
 	}
 	none := core.Range{}
 	type year struct {
@@ -27,7 +27,7 @@ func TestHostYears(t *testing.T) {
 	}
 	for _, c := range []struct {
 		name      string
-		stays     []bookings.Stay
+		stays     []nights.Stay
 		allowance core.Pence
 		today     core.Date
 		want      []year
@@ -35,37 +35,37 @@ func TestHostYears(t *testing.T) {
 		{"nothing yet", nil, 0, fixture.Day(11, 2), []year{{"2026-27", 0, 0, 0, 0}}},
 		{"the last day of a tax year", nil, 0, april(2027, 5), []year{{"2026-27", 0, 0, 0, 0}}},
 		{"the first day of a tax year", nil, 0, april(2027, 6), []year{{"2027-28", 0, 0, 0, 0}}},
-		{"one stay", []bookings.Stay{stay(fixture.Nights(fixture.Day(12, 7), fixture.Day(1, 4)), none, 11000)}, 0, fixture.Day(1, 10), []year{{"2026-27", 44000, 44000, 28, 0}}},
+		{"one stay", []nights.Stay{stay(fixture.Nights(fixture.Day(12, 7), fixture.Day(1, 4)), none, 11000)}, 0, fixture.Day(1, 10), []year{{"2026-27", 44000, 44000, 28, 0}}},
 		{
 			"slept and planned",
-			[]bookings.Stay{stay(fixture.Nights(fixture.Day(12, 7), fixture.Day(12, 14)), fixture.Nights(fixture.Day(12, 14), fixture.Day(1, 4)), 11000)},
+			[]nights.Stay{stay(fixture.Nights(fixture.Day(12, 7), fixture.Day(12, 14)), fixture.Nights(fixture.Day(12, 14), fixture.Day(1, 4)), 11000)},
 			0, fixture.Day(12, 14),
 			[]year{{"2026-27", 11000, 44000, 7, 0}},
 		},
 		{
 			"over the turn of the tax year",
-			[]bookings.Stay{stay(fixture.Nights(april(2027, 3), april(2027, 10)), none, 10000)},
+			[]nights.Stay{stay(fixture.Nights(april(2027, 3), april(2027, 10)), none, 10000)},
 			0, april(2027, 20),
 			[]year{{"2026-27", 4286, 4286, 3, 0}, {"2027-28", 5714, 5714, 4, 0}},
 		},
 		{
 			"exactly at the limit",
-			[]bookings.Stay{stay(fixture.Nights(april(2026, 6), fixture.Day(11, 2)), none, 25000)},
+			[]nights.Stay{stay(fixture.Nights(april(2026, 6), fixture.Day(11, 2)), none, 25000)},
 			0, fixture.Day(11, 3),
 			[]year{{"2026-27", 750000, 750000, 210, 0}},
 		},
 		{
 			"a penny over the limit",
-			[]bookings.Stay{stay(fixture.Nights(april(2026, 6), fixture.Day(11, 2)), none, 25000), stay(fixture.Nights(fixture.Day(11, 2), fixture.Day(11, 3)), none, 7)},
+			[]nights.Stay{stay(fixture.Nights(april(2026, 6), fixture.Day(11, 2)), none, 25000), stay(fixture.Nights(fixture.Day(11, 2), fixture.Day(11, 3)), none, 7)},
 			0, fixture.Day(11, 3),
 			[]year{{"2026-27", 750001, 750001, 211, fixture.Day(11, 2)}},
 		},
-		{"two rooms cross the lower limit", []bookings.Stay{
+		{"two rooms cross the lower limit", []nights.Stay{
 			stay(fixture.Nights(fixture.Day(11, 2), fixture.Day(11, 2)+70), none, 25000), stay(none, fixture.Nights(fixture.Day(11, 2)+70, fixture.Day(11, 2)+140), 20000),
 		}, core.AllowanceShared, fixture.Day(11, 2) + 70, []year{{"2026-27", 250000, 450000, 70, fixture.Day(11, 2) + 70 + 43}}},
 		{
 			"planned into the next year",
-			[]bookings.Stay{stay(none, fixture.Nights(april(2027, 4), april(2027, 8)), 7000)},
+			[]nights.Stay{stay(none, fixture.Nights(april(2027, 4), april(2027, 8)), 7000)},
 			0, fixture.Day(11, 2),
 			[]year{{"2026-27", 0, 2000, 0, 0}, {"2027-28", 0, 2000, 0, 0}},
 		},

@@ -11,10 +11,10 @@ import (
 	"settle.example/settle/marketplace/computer"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/nights"
 	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/rooms/giveaway"
-	"settle.example/settle/marketplace/volunteers"
 )
 
 // Source is the store.
@@ -57,9 +57,9 @@ type Agreement struct {
 	Week    core.Pence
 	People  int
 	Changes []Change
-	Closed  []NewsChange // oldest first
+	Closed  []ClosedChange // oldest first
 
-	Cause     Cause        // of an ending that nobody chose
+	Cause     EndingCause  // of an ending that nobody chose
 	GuestCame bool         // an arrival is recorded, whatever the stage
 	LeftEarly bool         // a guest has gone, perhaps for their safety, and no lead has told the host
 	Departure Departure    // zero unless it is news to the host
@@ -119,7 +119,7 @@ type Agreement struct {
 
 	AskedAt, AcceptedAt core.Instant
 	// Delivery is how far the change at each of these times has got. It is nil if they cannot read about it in Settle.
-	Delivery map[core.Instant]computer.Progress
+	Delivery map[core.Instant]computer.Delivery
 
 	Reach
 	BeforeNode bool // it reached its stage before the trust named a node
@@ -219,7 +219,7 @@ func (a *Agreement) Describe(v command.View) (err error) {
 	if !a.MayAnswer && me.Roles.Has(core.RoleLead) {
 		a.leadsToAsk = rooms.LeadsToAsk(v, a.Org)
 	}
-	if a.InPerson, err = volunteers.AnswersInPerson(v, a.Person); err != nil {
+	if a.InPerson, err = members.AnswersInPerson(v, a.Person); err != nil {
 		return err
 	}
 	if (a.isConfirmed() || a.Stage == Cancelled) && a.GuestOrg != "" {
@@ -236,7 +236,7 @@ func (a *Agreement) Describe(v command.View) (err error) {
 	}
 	contact, err := members.ContactOf(v, a.Person)
 	if err == nil && a.MayAnswer && contact.Phone == "" {
-		a.PhoneUnreadable, err = Any(v, contact.PhoneIn)
+		a.PhoneUnreadable, err = anyUnreadable(v, contact.PhoneIn)
 	}
 	if a.Phone, a.Email = written.WithoutMistyped(contact.Phone), contact.Email; err != nil || names.err != nil || a.Room.IsZero() {
 		return cmp.Or(err, names.err)
@@ -248,13 +248,13 @@ func (a *Agreement) Describe(v command.View) (err error) {
 	a.Tenancy, a.continues = rooms.TenancyWarning(room, today), room.Continues(a.ID)
 	if b, ok := room.BookingByID(a.ID); ok {
 		if b = b.AsAgreed(); !a.FirstNight.On.IsZero() {
-			b = bookings.Landed(v, b)
+			b = bookings.WithLandings(v, b)
 		}
 		a.booking, a.arrived = b, b.ArrivedOn
 		a.jobs, a.aJob = jobsOf(b)
 		a.needsCheck = room.NeedsRightToRent(b)
-		a.counted, a.total = bookings.Counted(b, core.InstantOf(v.Now()))
-		if check := bookings.RoomRightToRent(room, b, core.InstantOf(v.Now())); check.Needed && !check.Seen {
+		a.counted, a.total = nights.Counted(b, core.InstantOf(v.Now()))
+		if check := bookings.RightToRentOf(room, b, core.InstantOf(v.Now())); check.Needed && !check.Seen {
 			a.checkFrom = check.From
 			a.checkIsOpen = a.checkFrom <= today
 		}
@@ -283,7 +283,7 @@ func (a *Agreement) Describe(v command.View) (err error) {
 		a.Phone, a.Email = cmp.Or(a.Phone, written.WithoutMistyped(listed.Phone)), cmp.Or(a.Email, listed.Email)
 	}
 	if err == nil && a.MayAnswer && !a.PhoneUnreadable && len(sealed) == 0 && room.Facts.Host.IsZero() {
-		a.PhoneUnreadable, err = Any(v, room.Sealed...)
+		a.PhoneUnreadable, err = anyUnreadable(v, room.Sealed...)
 	}
 	return err
 }

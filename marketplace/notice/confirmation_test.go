@@ -6,9 +6,9 @@ import (
 
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/amend"
-	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/notice"
+	"settle.example/settle/marketplace/pack"
 	"settle.example/settle/marketplace/payment"
 )
 
@@ -22,9 +22,9 @@ func TestOnlyAConfirmationSaysHowToReachTheLead(t *testing.T) {
 	expect.Lacks(t, body(first), "Urgent")
 
 	n.w.Founder.Do(amend.SetContact{Email: new("maya@example.org"), Phone: new("07700 900900")})
-	n.w.Founder.Do(command.SetWords{Org: a.GuestOrg, Topic: "out_of_hours", Text: "Bleep 4411"})
+	n.w.Founder.Do(pack.SetWords{Org: a.GuestOrg, Topic: "out_of_hours", Text: "Bleep 4411"})
 	expect.Lacks(t, body(first), "4411")
-	n.w.Founder.Do(command.SetWords{Topic: "out_of_hours", Text: "The site manager,\n01632 960150"})
+	n.w.Founder.Do(pack.SetWords{Topic: "out_of_hours", Text: "The site manager,\n01632 960150"})
 	expect.Equal(t, strings.Count(body(first, second), "out of hours: The site manager, 01632 960150"), 1)
 	expect.Lacks(t, body(first), "maya@")
 	expect.Lacks(t, body(first), "900900")

@@ -8,16 +8,18 @@ import (
 const notReceived = "Their computer has not confirmed that it has received this."
 
 // delivery is how far news has got towards their computer. A question is chased until it is answered, wherever it is.
-func (n *Notice) delivery() computer.Progress {
+func (n *Notice) delivery() computer.Delivery {
 	knows := n.isTold() || n.Key.Kind == kindCancelled && n.ByThem
 	if knows || n.NeedsAnswer() {
-		return computer.Assumed
+		return computer.DeliveryAssumed
 	}
 	return n.Delivery[n.arose]
 }
 
 // isReceived reports whether it has reached their computer, and in no other way.
-func (n *Notice) isReceived() bool { return !n.isTold() && n.Delivery[n.arose] == computer.Held }
+func (n *Notice) isReceived() bool {
+	return !n.isTold() && n.Delivery[n.arose] == computer.DeliveryHeld
+}
 
 // isOverdue reports whether neither their computer nor an email can be relied on any longer.
 func (n *Notice) isOverdue(now core.Instant) bool {
@@ -27,9 +29,9 @@ func (n *Notice) isOverdue(now core.Instant) bool {
 
 func (n *Notice) reasonNotReceived() string {
 	switch n.delivery() {
-	case computer.NeedsFile:
+	case computer.DeliveryNeedsFile:
 		return notReceived + " Phone them, or send them a transfer file and import one back."
-	case computer.NeedsUpgrade:
+	case computer.DeliveryNeedsUpgrade:
 		return notReceived + " Phone them, and ask them to install the latest version of Settle."
 	}
 	return notReceived
@@ -58,7 +60,7 @@ func (n *Notice) chaseFrom() core.Instant {
 // leftUntil returns until when someone can answer on their own computer without being phoned. It may be zero.
 func (n *Notice) leftUntil() core.Instant {
 	progress := n.Delivery[n.arose]
-	if !n.NeedsAnswer() || !n.UsesSettle || n.Contact.LeadsAnswer || progress != computer.Held && progress != computer.InFolder {
+	if !n.NeedsAnswer() || !n.UsesSettle || n.Contact.LeadsAnswer || progress != computer.DeliveryHeld && progress != computer.DeliveryInFolder {
 		return 0
 	}
 	until := min(computer.WorkingDayAfter(n.arose), n.chaseFrom())

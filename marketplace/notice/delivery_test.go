@@ -13,30 +13,30 @@ func TestHavingAComputerIsNotBeingTold(t *testing.T) {
 	landsSoon := func(a *notice.Agreement) { a.Lands = asked + 30*hour }
 	cancelled := func(a *notice.Agreement) { a.Stage = notice.Cancelled }
 	withdrawn := func(a *notice.Agreement) {
-		a.Stage, a.AskedAt, a.Delivery[asked-hour] = notice.Withdrawn, asked-hour, computer.Held
+		a.Stage, a.AskedAt, a.Delivery[asked-hour] = notice.Withdrawn, asked-hour, computer.DeliveryHeld
 	}
 	for name, c := range map[string]struct {
-		progress     computer.Progress
+		progress     computer.Delivery
 		edit         func(*notice.Agreement)
 		hours        core.Instant
 		call, untold bool
 	}{
-		"connected":                {computer.Assumed, nil, 100, false, false},
-		"by hand":                  {computer.NeedsFile, nil, 0, true, true},
-		"by hand, weeks later":     {computer.NeedsFile, nil, 500, true, true},
-		"emailed":                  {computer.NeedsFile, given(core.NoticeMailed, 0), 5, false, false},
-		"phoned":                   {computer.NeedsFile, given(core.NoticePhoned, 0), 5, false, false},
-		"in the folder":            {computer.InFolder, nil, 23, false, true},
-		"in the folder for a day":  {computer.InFolder, nil, 24, true, true},
-		"in the folder, and close": {computer.InFolder, landsSoon, 1, true, true},
-		"about to be sent":         {computer.Offline, nil, 0, false, false},
-		"a cancellation, held":     {computer.Held, cancelled, 0, false, false},
-		"a withdrawal, by hand":    {computer.NeedsFile, withdrawn, 0, true, false},
+		"connected":                {computer.DeliveryAssumed, nil, 100, false, false},
+		"by hand":                  {computer.DeliveryNeedsFile, nil, 0, true, true},
+		"by hand, weeks later":     {computer.DeliveryNeedsFile, nil, 500, true, true},
+		"emailed":                  {computer.DeliveryNeedsFile, given(core.NoticeMailed, 0), 5, false, false},
+		"phoned":                   {computer.DeliveryNeedsFile, given(core.NoticePhoned, 0), 5, false, false},
+		"in the folder":            {computer.DeliveryInFolder, nil, 23, false, true},
+		"in the folder for a day":  {computer.DeliveryInFolder, nil, 24, true, true},
+		"in the folder, and close": {computer.DeliveryInFolder, landsSoon, 1, true, true},
+		"about to be sent":         {computer.DeliveryOffline, nil, 0, false, false},
+		"a cancellation, held":     {computer.DeliveryHeld, cancelled, 0, false, false},
+		"a withdrawal, by hand":    {computer.DeliveryNeedsFile, withdrawn, 0, true, false},
 	} {
 		t.Run(name, func(t *testing.T) {
 			a, now := request(), asked+c.hours*hour
 			a.Stage, a.UsesSettle, a.Node.Active = notice.Confirmed, true, false
-			a.Delivery = map[core.Instant]computer.Progress{asked: c.progress}
+			a.Delivery = map[core.Instant]computer.Delivery{asked: c.progress}
 			if c.edit != nil {
 				c.edit(&a)
 			}
@@ -48,21 +48,21 @@ func TestHavingAComputerIsNotBeingTold(t *testing.T) {
 
 func TestAHostHasAWorkingDayToAnswerInSettle(t *testing.T) {
 	for name, c := range map[string]struct {
-		progress     computer.Progress
+		progress     computer.Delivery
 		hours, lands core.Instant
 		call         bool
 	}{
-		"her computer has it":  {computer.Held, 23, 700, false},
-		"it is in the folder":  {computer.InFolder, 1, 700, false},
-		"a working day later":  {computer.Held, 24, 700, true},
-		"the guest lands soon": {computer.Held, 0, 160, true},
-		"it needs a file":      {computer.NeedsFile, 0, 700, true},
-		"nobody can tell":      {computer.Assumed, 0, 700, true},
+		"her computer has it":  {computer.DeliveryHeld, 23, 700, false},
+		"it is in the folder":  {computer.DeliveryInFolder, 1, 700, false},
+		"a working day later":  {computer.DeliveryHeld, 24, 700, true},
+		"the guest lands soon": {computer.DeliveryHeld, 0, 160, true},
+		"it needs a file":      {computer.DeliveryNeedsFile, 0, 700, true},
+		"nobody can tell":      {computer.DeliveryAssumed, 0, 700, true},
 	} {
 		t.Run(name, func(t *testing.T) {
 			a := request()
 			a.UsesSettle, a.Node.Active, a.AnswerBy, a.Lands = true, false, asked+72*hour, asked+c.lands*hour
-			a.Delivery = map[core.Instant]computer.Progress{asked: c.progress}
+			a.Delivery = map[core.Instant]computer.Delivery{asked: c.progress}
 			expect.Equal(t, notice.Of([]notice.Agreement{a}, asked+c.hours*hour)[0].Call != "", c.call)
 		})
 	}

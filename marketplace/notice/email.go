@@ -137,13 +137,13 @@ func (r *Recipient) compose(v command.View) (e Email, err error) {
 	for _, s := range sections {
 		e.Subject = s.main.subject()
 	}
-	var below LayoutEmail
+	var below EmailBody
 	for _, p := range prompts {
 		e.Subject, below = p.subject, append(below, p.compose(r.UsesSettle)...)
 	}
 	below = append(below, Paragraphs(contacts...)...)
 	if len(chores) > 0 {
-		below = slices.Concat(below, LayoutEmail{{Heading: "Your reminders"}}, Paragraphs(chores...))
+		below = slices.Concat(below, EmailBody{{Heading: "Your reminders"}}, Paragraphs(chores...))
 	}
 	e.Subject = cmp.Or(e.Subject, "Your reminders from Settle: "+now.Date().DayAndMonth())
 	if parts := len(sections) + len(prompts); parts > 1 {
@@ -153,9 +153,9 @@ func (r *Recipient) compose(v command.View) (e Email, err error) {
 		e.keys = append(e.keys, key)
 	}
 	if e.NamesGuest {
-		below = append(below, Part{Small: keepPrivate})
+		below = append(below, EmailPart{Small: keepPrivate})
 	}
-	e.content = content{Paragraphs(greeting(names.ofPerson(e.Person))), append(below, Part{Small: closing}), sections, now}
+	e.content = content{Paragraphs(greeting(names.ofPerson(e.Person))), append(below, EmailPart{Small: closing}), sections, now}
 	e.write(v.System().Rehearsal)
 	e.ID = fmt.Sprintf("settle.%.16x", sha256.Sum256(fmt.Append(repeats, e.keys, e.address)))
 	return e, names.err

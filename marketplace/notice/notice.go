@@ -73,7 +73,7 @@ type Notice struct {
 	byLead  bool // see [Given]
 	arose   core.Instant
 	change  Change
-	closed  NewsChange
+	closed  ClosedChange
 	earlier *Notice // other news that the same call has to give. It cannot be worded until it has its details
 
 	withConfirmation bool // the same call has to say that it is confirmed
@@ -249,7 +249,7 @@ func (n *Notice) urgency() core.Instant { return cmp.Or(n.Due, noDeadline) }
 func (n *Notice) OwedFrom(today core.Date) core.Instant {
 	switch kind := n.Key.Kind; {
 	case n.Room.IsZero() || n.LeftEarly || n.Dates.To <= today:
-	case kind == kindCancelled && n.Cause != NoShow && !n.GuestCame:
+	case kind == kindCancelled && n.Cause != CauseNoShow && !n.GuestCame:
 		return n.starts()
 	case kind == kindMoved, kind == kindGuests && !n.Staying, kind == kindTerms:
 		return n.Due
@@ -340,7 +340,7 @@ const shortNotice = "The plans changed at short notice."
 
 func (n *Notice) reasonToCall(now core.Instant) string {
 	upsets := n.Key.Kind == kindMoved || n.Key.Kind == kindGuests && n.Stage != Over || n.Key.Kind == kindCancelled && !n.ByThem ||
-		n.Key.Kind == kindCorrected || n.Key.Kind == kindPayer || n.Key.Kind == kindTerms || n.closed.Agreed || n.closed.Cause == NightsTaken
+		n.Key.Kind == kindCorrected || n.Key.Kind == kindPayer || n.Key.Kind == kindTerms || n.closed.Agreed || n.closed.Cause == CauseNightsTaken
 	late := n.chaseFrom()
 	switch {
 	case n.OfTrust, n.isReceipt():
@@ -358,11 +358,11 @@ func (n *Notice) reasonToCall(now core.Instant) string {
 		return "They were told that this booking was cancelled, but it is going ahead."
 	case n.missesNote():
 		return "The note to the host has not been emailed."
-	case upsets && n.Cause != NoShow && !n.Due.IsZero() && n.arose >= min(n.Due, cmp.Or(core.LandsFrom(n.Lands), n.Due))-nearLanding:
+	case upsets && n.Cause != CauseNoShow && !n.Due.IsZero() && n.arose >= min(n.Due, cmp.Or(core.LandsFrom(n.Lands), n.Due))-nearLanding:
 		return shortNotice
 	case n.isOverdue(now):
 		return n.reasonNotReceived()
-	case n.delivery() == computer.Held || n.delivery() == computer.InFolder:
+	case n.delivery() == computer.DeliveryHeld || n.delivery() == computer.DeliveryInFolder:
 		return ""
 	case !n.NeedsAnswer() && !upsets && (n.UsesSettle || n.ByThem && n.Key.Kind != kindLead || n.Person.IsZero() && len(n.Given) == 0):
 		return ""
@@ -382,7 +382,7 @@ func (n *Notice) obstacle() string {
 	case n.State != Off:
 		return ""
 	case n.LeftEarly:
-		return CheckSafe
+		return CheckSafeToTell
 	case n.HasLeft:
 		return "Settle does not email former members."
 	case n.Contact.MailOff:

@@ -1,9 +1,9 @@
 package notice
 
 import (
+	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/members"
 )
 
 // Request returns the question that began the agreement, whatever has become of it. It is never current.
@@ -18,7 +18,7 @@ func (a Agreement) Request() Notice {
 
 // MailToHost returns the request among a booking's notices, for the lead's own email program. If the user cannot see
 // that notice, it returns the letter, which has no reference.
-func MailToHost(all []Notice, letter members.MailRequest, now core.Instant) (link, text string) {
+func MailToHost(all []Notice, letter bookings.MailRequest, now core.Instant) (link, text string) {
 	for _, n := range all {
 		if n.Current && n.Key.Kind == command.TaskAnswerRequest {
 			addressed := *n.Agreement
@@ -28,5 +28,5 @@ func MailToHost(all []Notice, letter members.MailRequest, now core.Instant) (lin
 			return n.Mailto(now)
 		}
 	}
-	return members.MailtoRequest(letter), letter.Text()
+	return bookings.MailtoRequest(letter), letter.Text()
 }

@@ -7,7 +7,6 @@ import (
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/notice"
 )
 
@@ -45,7 +44,7 @@ func TestAReplyAnswersOnlyItsOwnQuestion(t *testing.T) {
 }
 
 func TestALeadsOwnEmailHasTheRequestsReference(t *testing.T) {
-	link, text := notice.MailToHost(notice.Of([]notice.Agreement{request()}, asked), members.MailRequest{To: "sam@example.org"}, asked)
+	link, text := notice.MailToHost(notice.Of([]notice.Agreement{request()}, asked), bookings.MailRequest{To: "sam@example.org"}, asked)
 	expect.Contains(t, link, "mailto:sam@example.org")
 	expect.Contains(t, text, "Reference: "+request().ID.String()[:10])
 }

@@ -12,14 +12,13 @@ import (
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/payment"
 )
 
 // An email is not sealed, so this file uses only what every member's computer can read, and an
 // [Introduction]. A lead's own email also has their note. Subjects have no typed text.
 
-func typed(text string) string { return Typed(text) }
+func typed(text string) string { return CleanText(text) }
 
 var (
 	twoNames = regexp.MustCompile(`^(\p{Lu}\p{Ll}[\p{L}'’-]*) \S+$`)
@@ -51,11 +50,11 @@ const nightsTaken = "Some of the nights were already taken, so this request will
 const practiceLine = "This is from a practice system, and is not real."
 
 // practice labels an email from a practice system.
-func practice(isPractice bool, subject string, body LayoutEmail) (labelledSubject string, labelledBody LayoutEmail) {
+func practice(isPractice bool, subject string, body EmailBody) (labelledSubject string, labelledBody EmailBody) {
 	if !isPractice {
 		return subject, body
 	}
-	return "[Practice] " + subject, append(LayoutEmail{{Small: practiceLine}}, body...)
+	return "[Practice] " + subject, append(EmailBody{{Small: practiceLine}}, body...)
 }
 
 var forHosts = map[core.TaskKind]wording{
@@ -172,7 +171,7 @@ func jobsOf(b *core.Booking) (all, one string) {
 	var labels []string
 	var guest bookings.BookingDetail
 	for _, group := range ref.StaffGroups() {
-		if slices.Contains(b.Facts.Groups, group.Code) && members.GroupInMail(group.Code) {
+		if slices.Contains(b.Facts.Groups, group.Code) && bookings.GroupInMail(group.Code) {
 			labels, guest.Group = append(labels, group.Label), group.Code
 		}
 	}

@@ -12,7 +12,7 @@ import (
 // bytes. Times are in UTC, since programs disagree about named zones. UIDs last and SEQUENCE rises, so that a later file
 // updates the events of an earlier one.
 func (p *Pack) WriteCalendar(w io.Writer) error {
-	const instant, day = report.Instant, report.Day
+	const instant, day = report.ICalInstant, report.ICalDay
 	history := p.Facts.History
 	revised := history[len(history)-1].Clock.Time().Format(instant) // the arrival's birth is always there
 	var lines []string
@@ -44,9 +44,9 @@ func (p *Pack) WriteCalendar(w io.Writer) error {
 		if p.me.Rehearsal {
 			note += " " + practiceWarning
 		}
-		lines = append(lines, "SUMMARY:"+report.Escape(e.title), "DESCRIPTION:"+report.Escape(note), "STATUS:"+status, "END:VEVENT")
+		lines = append(lines, "SUMMARY:"+report.EscapeICal(e.title), "DESCRIPTION:"+report.EscapeICal(note), "STATUS:"+status, "END:VEVENT")
 	}
-	return report.Write(w, productID, lines)
+	return report.WriteICal(w, productID, lines)
 }
 
 const productID = "PRODID:-//Settle//Arrival pack//EN"

@@ -262,8 +262,8 @@ func (d *document) people() {
 		if h.Kind == core.OfferBuddy {
 			d.say("Your buddy is a colleague who will keep in touch during your first weeks. Ask them anything about everyday life.")
 		}
-		if waiting.Is(h.Kind) && h.State == core.PairingAccepted {
-			d.say("When: "+waiting.Plan{At: h.At}.When(), labelled("Their note: ", h.OfferNote))
+		if waiting.IsOuting(h.Kind) && h.State == core.PairingAccepted {
+			d.say("When: "+waiting.OutingPlan{At: h.At}.When(), labelled("Their note: ", h.OfferNote))
 		}
 		if h.VolunteerPhone == "" && d.canContact(d.lead()) {
 			d.say("To contact them, ask your recruitment lead" + labelled(": ", d.leadContact()) + ".")
@@ -335,7 +335,7 @@ func (d *document) rights() {
 		d.say("Your host must check your right to rent. " + rooms.RuleText(today, "right_to_rent_how"))
 	}
 	forGuests := join("\n", gasRules(d.stays, today), rooms.RuleText(today, "television"))
-	d.say(d.ifHosted(forGuests, ""), rooms.StaleNote(today))
+	d.say(d.ifHosted(forGuests, ""), rooms.StaleRuleNote(today))
 	d.heading = "The information we keep about you"
 	d.say(fmt.Sprintf("%s keeps your name, contact details, "+d.ifFlying("flight details, ")+"needs, answers to our questions and private "+
 		"checklist items. This information is encrypted. We keep it for %d days after the end of the stay you asked for. "+
@@ -385,7 +385,7 @@ func (s *stay) housingRights(today core.Date) string {
 			"Ask your recruitment lead to confirm your rights and notice period before you move in.\n" +
 			"If anyone asks you to leave early, speak to your recruitment lead first."
 	}
-	occupier, notice := rooms.Tenure(&s.room.Room, today)
+	occupier, notice := rooms.TenureNotes(&s.room.Room, today)
 	return label + occupier.Title + ". " + occupier.Text + "\n" + notice.Text
 }
 

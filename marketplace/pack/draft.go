@@ -21,16 +21,16 @@ const emailsName = "emails-to-send.html"
 
 // writeEmails writes a page with the drafts that have just been saved.
 func writeEmails(w io.Writer, saved []Saved) error {
-	var all []email.Email
+	var all []email.WebmailMessage
 	for _, s := range saved {
-		e := email.Email{Who: s.Arrival.Name, Caution: SecureAdvice}
+		e := email.WebmailMessage{Who: s.Arrival.Name, Caution: SecureAdvice}
 		e.To, _ = command.CheckEmail(s.Arrival.Email) // empty unless it is one address
 		subject, body := s.coveringNote()
 		e.Subject, e.Body = subject, body.Text()
 		e.Files = s.attached()
 		all = append(all, e)
 	}
-	return email.Write(w, all)
+	return email.WriteWebmailPage(w, all)
 }
 
 // attached names the files to email. A guest who has arrived gets no calendar, which could open as an invitation to land.
@@ -64,7 +64,7 @@ func (p *Pack) writeDraft(w io.Writer, files ...*attachment) error {
 	draft.Subject, draft.Body, draft.HTML = subject, body.Text()+"\n", body.HTML()
 	for _, f := range files {
 		ext := filepath.Ext(f.name)
-		draft.Files = append(draft.Files, email.File{Name: p.FileName() + ext, MediaType: mediaTypes[ext], Content: f.content.Bytes()})
+		draft.Files = append(draft.Files, email.Attachment{Name: p.FileName() + ext, MediaType: mediaTypes[ext], Content: f.content.Bytes()})
 	}
 	return draft.Write(w)
 }

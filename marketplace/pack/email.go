@@ -14,20 +14,20 @@ import (
 
 // coveringNote is the email that goes with the pack. A reply quotes it into the team's mailbox, so the address and the host's
 // name stay in the attachments.
-func (p *Pack) coveringNote() (subject string, body notice.LayoutEmail) {
+func (p *Pack) coveringNote() (subject string, body notice.EmailBody) {
 	subject, body = p.news()
-	body = slices.Concat(notice.Paragraphs(join(" ", "Hello", p.greetedAs())+","), body, notice.LayoutEmail{{Contact: p.signOff()}})
+	body = slices.Concat(notice.Paragraphs(join(" ", "Hello", p.greetedAs())+","), body, notice.EmailBody{{Contact: p.signOff()}})
 	if p.me.Rehearsal {
-		return practiceTag + subject, append(notice.LayoutEmail{{Small: practiceWarning}}, body...)
+		return practiceTag + subject, append(notice.EmailBody{{Small: practiceWarning}}, body...)
 	}
 	return subject, body
 }
 
-func (p *Pack) news() (subject string, body notice.LayoutEmail) {
+func (p *Pack) news() (subject string, body notice.EmailBody) {
 	const dayAndMonth = "2 January"
 	today := p.Journey.Today.Time().Format(dayAndMonth)
 	if p.Arrival.Closed {
-		return "Your plans with us, updated " + today, notice.LayoutEmail{
+		return "Your plans with us, updated " + today, notice.EmailBody{
 			{Heading: "Your plans with us no longer apply"}, {Text: "Do not use any pack that we sent you before."},
 		}
 	}
@@ -54,7 +54,7 @@ func (p *Pack) news() (subject string, body notice.LayoutEmail) {
 			}
 		}
 	}
-	body = notice.LayoutEmail{{Heading: heading}, {Text: opening}, {Terms: p.travelRows()}}
+	body = notice.EmailBody{{Heading: heading}, {Text: opening}, {Terms: p.travelRows()}}
 	return subject, slices.Concat(body, p.bill(), notice.Paragraphs(check, attached))
 }
 
@@ -101,7 +101,7 @@ func (p *Pack) travelRows() []notice.Row {
 }
 
 // bill has the same rows as the host's terms, but only the guest's own part of a shared room's rent.
-func (p *Pack) bill() (all notice.LayoutEmail) {
+func (p *Pack) bill() (all notice.EmailBody) {
 	for _, s := range p.stays {
 		rows := s.pay.Rows(payment.ToGuest)
 		terms := []notice.Row{{Label: "Your room", Value: rows.Nights.String()}}
@@ -111,20 +111,20 @@ func (p *Pack) bill() (all notice.LayoutEmail) {
 			rows.Trust = payment.Row{Label: "You pay", Value: "No rent"}
 		}
 		terms = append(terms, rows.Payers()...)
-		all = append(all, notice.Part{Terms: terms}, notice.Part{Text: s.openPayment()})
+		all = append(all, notice.EmailPart{Terms: terms}, notice.EmailPart{Text: s.openPayment()})
 		if rows.Days.Undecided {
-			all = append(all, notice.Part{Text: "These dates may change. Your nights count from when you move in."})
+			all = append(all, notice.EmailPart{Text: "These dates may change. Your nights count from when you move in."})
 		}
 	}
 	all = append(all, notice.Paragraphs(p.cost(false)[2:]...)...)
 	for _, nights := range p.bedless() {
-		all = append(all, notice.Part{Text: "We have not confirmed a bed from " + nights.String() + ". Please contact us."})
+		all = append(all, notice.EmailPart{Text: "We have not confirmed a bed from " + nights.String() + ". Please contact us."})
 	}
 	return all
 }
 
 func (p *Pack) signOff() []string {
-	lines := []string{join(", ", p.me.Name, assets.Short(p.Facts.OrgName))}
+	lines := []string{join(", ", p.me.Name, assets.ShortOrgName(p.Facts.OrgName))}
 	team := p.team()
 	if i := slices.IndexFunc(team, contact.hasPhone); i >= 0 {
 		lines = append(lines, "For help, call "+team[i].Who+": "+fromAbroad(team[i].Contact))

@@ -23,7 +23,7 @@ func (p *Pack) readEnded(ctx context.Context, from Source) error {
 		if err != nil {
 			return err
 		}
-		own := bookings.OwnNights(bookings.Days(&s.Fold).Paid, guest, s.Fold.GuestsLeft)
+		own := bookings.OwnNights(bookings.StayDaysOf(&s.Fold).Paid, guest, s.Fold.GuestsLeft)
 		if own.Nights() > 0 && own.To < b.Dates.To {
 			p.ended = append(p.ended, s.pay.Rows(payment.ToGuest))
 		} else if continues && s.pay.Recorded() {

@@ -46,7 +46,7 @@ type Saved struct {
 // out-of-date one cannot be sent by mistake.
 func (f Folder) Save(ctx context.Context, members []Member) ([]Saved, error) {
 	if err := os.MkdirAll(f.Path, 0o700); err != nil {
-		e := core.Errorf(core.Unavailable, "%s", disk.Folder(f.Path, err))
+		e := core.Errorf(core.Unavailable, "%s", disk.CannotCreateFolder(f.Path, err))
 		e.Err = err
 		return nil, e
 	}

@@ -18,7 +18,7 @@ const (
 
 // addressIn returns nothing for an invalid address, because part of it could be somebody else's.
 func addressIn(text string) string {
-	address, _ := command.CheckEmail(email.Address(text))
+	address, _ := command.CheckEmail(email.FirstAddress(text))
 	return address
 }
 
@@ -90,7 +90,7 @@ func (d *document) askUs() {
 func (d *document) isToCome(s stay) bool { return s.Dates.From >= d.Journey.Today }
 
 func (d *document) roomLinks(s *stay) {
-	d.links(notice.OfRoom(s.Booking, s.booked, s.Week), arrivals.MessageAgreed, arrivals.MessageMove)
+	d.links(notice.TagOfRoom(s.Booking, s.booked, s.Week), arrivals.MessageAgreed, arrivals.MessageMove)
 }
 
 func (d *document) links(tag notice.Tag, topics ...arrivals.MessageTopic) {
@@ -98,7 +98,7 @@ func (d *document) links(tag notice.Tag, topics ...arrivals.MessageTopic) {
 	for _, link := range notice.GuestLinks {
 		if slices.Contains(topics, link.Topic) {
 			text := link.Prompts + "\n" + d.Arrival.Name + "\n"
-			s.Buttons = append(s.Buttons, report.Button{Text: link.Subject, Mailto: email.Link(d.mailbox(), tag.Subject(link.Subject), text)})
+			s.Buttons = append(s.Buttons, report.Button{Text: link.Subject, Mailto: email.MailtoLink(d.mailbox(), tag.Subject(link.Subject), text)})
 		}
 	}
 	d.add(s)

@@ -25,7 +25,7 @@ const anju = "Anju Kurian <anju@example.org>"
 func newGuide(t *testing.T) *world {
 	w := newWorld(t, landing(1, 11, 9))
 	w.arrival = w.do(arrivals.RecordArrival{Facts: nurse(landing(1, 12, 9)), Personal: core.Personal{Given: "Anju", Family: "Kurian", Email: "anju@example.org"}}).Began[0]
-	w.do(command.SetWords{Org: "RA2", Topic: "mailbox", Text: "leads@example.org"})
+	w.do(pack.SetWords{Org: "RA2", Topic: "mailbox", Text: "leads@example.org"})
 	return w
 }
 
@@ -155,7 +155,7 @@ func TestTheGuideOnlyPromisesWhatItHas(t *testing.T) {
 
 func TestSafetyAdviceIsNeverFoldedAndGivesPhoneNumbers(t *testing.T) {
 	w := newGuide(t)
-	w.do(command.SetWords{Topic: "out_of_hours", Text: "01632 960150"})
+	w.do(pack.SetWords{Topic: "out_of_hours", Text: "01632 960150"})
 	open, folded, _ := strings.Cut(w.webPage(), "<details>")
 	for _, want := range []string{"tel:999", "441632960150", "tel:116123", "tel:08000121700", "tel:08082000247", "Do not go with a driver"} {
 		expect.Contains(t, open, want)

@@ -89,7 +89,7 @@ func (p *Pack) stayForLetter(ctx context.Context, from Source) (*stay, error) {
 
 // movedIn gives her own day, which can be after the night from which the room's rent counts.
 func (d *document) movedIn(s *stay) string {
-	label, day := bookings.DaysFor(&s.Fold, d.Arrival.Arrival).Arrival("Moved in")
+	label, day := bookings.StayDaysFor(&s.Fold, d.Arrival.Arrival).Arrival("Moved in")
 	if day > d.Journey.Today {
 		label = "Due to move in"
 	}

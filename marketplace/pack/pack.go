@@ -18,6 +18,7 @@ import (
 	"settle.example/settle/marketplace/directory"
 	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/nights"
 	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/query"
 	"settle.example/settle/marketplace/report"
@@ -32,13 +33,13 @@ const SettingPhone = command.SettingLeadPhone
 // Source is the queries that a pack is read from.
 type Source interface {
 	directory.Source
-	payment.Source
+	payment.StaySource
 	safety.Source
 	query.ReferenceSource
 	Me(ctx context.Context) (command.Me, error)
 	ArrivalDetail(ctx context.Context, id core.ID) (arrivals.ArrivalDetail, error)
 	Journey(ctx context.Context, id core.ID) (arrivals.Journey, error)
-	PackFacts(ctx context.Context, arrival core.ID, org string) (members.PackFacts, error)
+	PackFacts(ctx context.Context, arrival core.ID, org string) (arrivals.PackFacts, error)
 	BookingDetail(ctx context.Context, id core.ID) (bookings.BookingDetail, error)
 	RoomDetail(ctx context.Context, id core.ID) (rooms.RoomDetail, error)
 	Offers(ctx context.Context, f volunteers.OfferFilter) ([]volunteers.OfferRow, error)
@@ -58,7 +59,7 @@ type Pack struct {
 
 	Arrival arrivals.ArrivalDetail
 	Journey arrivals.Journey
-	Facts   members.PackFacts
+	Facts   arrivals.PackFacts
 
 	stays     []stay // confirmed, in the order of their nights
 	worship   []volunteers.OfferRow
@@ -189,13 +190,13 @@ func readStay(ctx context.Context, from Source, b bookings.BookingRow, guest cor
 	s.RoomTitle = rooms.RoomName(s.room.Title, firstName(s.HostName, "")) // a guest is not given the surname
 	if s.State == core.StateDraft {                                       // it will be requested on the listing's present terms
 		s.Week, s.Fold.Week, s.Fold.Included = s.room.Week, s.room.Week, s.room.Facts.Included
-		s.Total = bookings.Total(&s.Fold)
+		s.Total = nights.TotalRent(&s.Fold)
 	}
 	if s.booked = s.Dates; !move.IsZero() {
 		s.Dates.To, s.Fold.Dates.To = move, move
-		s.Total = bookings.Total(&s.Fold)
+		s.Total = nights.TotalRent(&s.Fold)
 	}
-	s.pay, err = payment.Read(ctx, from, &s.BookingDetail)
+	s.pay, err = payment.ReadStay(ctx, from, &s.BookingDetail)
 	s.pay = s.pay.For(guest)
 	s.Dates = s.WholeStay()
 	return s, err

@@ -142,7 +142,7 @@ func (p *Pack) gettingToWork(s *stay) string {
 	switch {
 	case p.Arrival.Site == "" && trip.To != "":
 		return trip.Sentence() + " Ask your recruitment lead whether you will work there."
-	case trip.By == "" || trip.By == rooms.NoWay:
+	case trip.By == "" || trip.By == rooms.TravelNone:
 		return trip.Sentence() + " Ask your recruitment lead how you will get to work."
 	}
 	return trip.Sentence()

@@ -1,8 +1,10 @@
 package pack
 
 import (
+	"context"
 	"slices"
 	"strings"
+	"time"
 
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/command"
@@ -144,4 +146,21 @@ func (p *Pack) details() [11]string {
 		p.driverNumber(), p.taxi(), p.Arrival.Flight, p.Arrival.Terminal, p.Arrival.Site, p.leadPhone, team[core.TeamLead].Contact,
 		team[core.TeamPastoral].Contact, p.writtenNumbers(topicOutOfHours), p.writtenNumbers("phone"), p.Arrival.Personal.MeeterWords(),
 	}
+}
+
+// AnyToSend reports whether any of the people has not been sent a pack, or has one that is out of date. It leaves out
+// those whose packs the user cannot read.
+func AnyToSend(ctx context.Context, from Source, arrivals []core.ID, now time.Time) (bool, error) {
+	for _, id := range arrivals {
+		p, err := Read(ctx, from, id, now)
+		if code := core.CodeOf(err); err != nil && (code == core.NotAllowed || code == core.NotFound) {
+			continue
+		} else if err != nil {
+			return false, err
+		}
+		if on, changed := p.Sent(); on.IsZero() || changed != "" {
+			return true, nil
+		}
+	}
+	return false, nil
 }

@@ -60,7 +60,7 @@ func (d *supportDocument) askForVolunteer() {
 		kind, _ := link.Topic.Help()
 		name := strings.ToLower(kind.Label())
 		names = append(names, name)
-		buttons = append(buttons, report.Button{Text: "Ask for a " + name, Mailto: email.Link(d.page.Mailbox, link.Subject, link.Prompts)})
+		buttons = append(buttons, report.Button{Text: "Ask for a " + name, Mailto: email.MailtoLink(d.page.Mailbox, link.Subject, link.Prompts)})
 	}
 	d.card("A "+plural.Or(names), report.Green)
 	d.say("These are colleagues who give their time for free.")

@@ -11,7 +11,6 @@ import (
 	"settle.example/settle/assets"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/arrivals"
-	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/directory"
 	"settle.example/settle/marketplace/guests"
@@ -45,7 +44,7 @@ func offerOf(kind core.OfferKind) volunteers.OfferRow {
 
 func newTrust(t *testing.T) *world {
 	w := newWorld(t, landing(1, 25, 9))
-	w.do(command.SetWords{Org: "RA2", Topic: "mailbox", Text: "team@example.org"})
+	w.do(pack.SetWords{Org: "RA2", Topic: "mailbox", Text: "team@example.org"})
 	return w
 }
 
@@ -133,7 +132,7 @@ func TestTheSupportPageGivesEachServicesOwnDetails(t *testing.T) {
 		expect.NoError(t, err)
 		w.do(listed.Save(directory.Item{Details: details}))
 	}
-	w.do(command.SetWords{Org: "RA2", Topic: "harassment", Text: "Tell the <b>dignity</b> team."})
+	w.do(pack.SetWords{Org: "RA2", Topic: "harassment", Text: "Tell the <b>dignity</b> team."})
 	page := w.supportHTML()
 	for _, c := range directory.Categories() {
 		expect.Contains(t, page, "Our &lt;"+string(c)+"&gt;")
@@ -155,11 +154,11 @@ func TestTheSupportPageSaysHowToAskAboutARoom(t *testing.T) {
 
 func TestWithoutAMailboxTheSupportPageGivesAPhoneNumber(t *testing.T) {
 	w := newWorld(t, landing(1, 25, 9))
-	w.do(command.SetWords{Topic: "mailbox", Text: "another.trust@example.org"})
-	w.do(command.SetWords{Org: "RA2", Topic: "phone", Text: "Ask the switchboard"})
+	w.do(pack.SetWords{Topic: "mailbox", Text: "another.trust@example.org"})
+	w.do(pack.SetWords{Org: "RA2", Topic: "phone", Text: "Ask the switchboard"})
 	_, err := w.supportPage(offerOf(core.OfferMentor))
 	expect.Equal(t, core.CodeOf(err), core.Refused)
-	w.do(command.SetWords{Org: "RA2", Topic: "phone", Text: "Our office, 01632 960100"})
+	w.do(pack.SetWords{Org: "RA2", Topic: "phone", Text: "Our office, 01632 960100"})
 	page := w.supportHTML(offerOf(core.OfferMentor))
 	expect.Contains(t, page, "01632 960100</a>")
 	expect.Contains(t, page, "Call the team to ask about a room.")

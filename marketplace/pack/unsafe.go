@@ -12,9 +12,9 @@ import (
 	"settle.example/settle/marketplace/report"
 )
 
-const topicOutOfHours = notice.Topic
+const topicOutOfHours = notice.OutOfHoursTopic
 
-var phoneNumber = notice.Dialable
+var phoneNumber = written.DialableNumber
 
 // Warning says why packs will not use a text that was written for this topic. It is empty if they will.
 func (t Topic) Warning(text string) string {

@@ -5,7 +5,6 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/pack"
 )
@@ -27,7 +26,7 @@ func TestOnlyTextWithAPhoneNumberIsAnOutOfHoursNumber(t *testing.T) {
 		"Open 0800 - 2000, from 01.02.2027": false,
 		"Try +44 1632 960":                  false,
 	} {
-		w.do(command.SetWords{Org: "RA2", Topic: "out_of_hours", Text: words})
+		w.do(pack.SetWords{Org: "RA2", Topic: "out_of_hours", Text: words})
 		p := w.pack()
 		expect.Equal(t, lacksOutOfHours(p.Missing()), !counts, words)
 		expect.Contains(t, text(p), "If you are in danger, call 999")
@@ -48,26 +47,26 @@ func TestThePackHasTheNearestNumberThatIsUpToDate(t *testing.T) {
 		p.Language = "fr"
 		return text(p)
 	}
-	w.do(command.SetWords{Topic: "safeguarding", Text: "01632 960159"})
-	w.do(command.SetWords{Topic: "out_of_hours", Text: "01632 960150"})
-	w.do(command.SetWords{Org: "RA2", Topic: "out_of_hours", Text: "To follow"})
+	w.do(pack.SetWords{Topic: "safeguarding", Text: "01632 960159"})
+	w.do(pack.SetWords{Topic: "out_of_hours", Text: "01632 960150"})
+	w.do(pack.SetWords{Org: "RA2", Topic: "out_of_hours", Text: "To follow"})
 	expect.Contains(t, inFrench(), "01632 960150")
 	expect.Contains(t, inFrench(), "replace the first 0 with +44")
 	expect.Lacks(t, inFrench(), "960159")
 
-	w.do(command.SetWords{Org: "RA2", Topic: "out_of_hours", Text: "01632 960151"})
-	w.do(command.SetWords{Org: "RA2", Topic: "out_of_hours", Language: "fr", Text: "Appelez le 01632 960151"})
+	w.do(pack.SetWords{Org: "RA2", Topic: "out_of_hours", Text: "01632 960151"})
+	w.do(pack.SetWords{Org: "RA2", Topic: "out_of_hours", Language: "fr", Text: "Appelez le 01632 960151"})
 	expect.Contains(t, inFrench(), "Appelez le 01632 960151")
 	expect.Lacks(t, inFrench(), "960150")
 
-	w.do(command.SetWords{Org: "RA2", Topic: "out_of_hours", Text: "01632 960152"})
+	w.do(pack.SetWords{Org: "RA2", Topic: "out_of_hours", Text: "01632 960152"})
 	expect.Contains(t, inFrench(), "01632 960152")
 	expect.Lacks(t, inFrench(), "960151")
 }
 
 func TestSomeoneWhoIsNotMetHasANumberToCallAtNight(t *testing.T) {
 	w := newWorld(t, landing(1, 14, 6))
-	w.do(command.SetWords{Topic: "out_of_hours", Text: "01632 960150"})
+	w.do(pack.SetWords{Topic: "out_of_hours", Text: "01632 960150"})
 	expect.Contains(t, text(w.pack()), "At night or at weekends, call:\n\n01632 960150")
 }
 

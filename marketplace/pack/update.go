@@ -65,5 +65,5 @@ func (p *Pack) replacedPlans(was, is core.Told) (text string) {
 func (p *Pack) Mailto() (link, text string) {
 	to, _ := command.CheckEmail(p.Arrival.Email) // empty unless it is one address
 	subject, body := p.coveringNote()
-	return email.Link(to, email.Plain(subject), email.Plain(body.Text())), body.Text()
+	return email.MailtoLink(to, email.PlainSymbols(subject), email.PlainSymbols(body.Text())), body.Text()
 }

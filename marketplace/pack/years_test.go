@@ -68,7 +68,7 @@ func (s *scheme) driver(name string) core.ID {
 func (s *scheme) place() core.ID {
 	facts := nurse(core.InstantOf(s.now.AddDate(0, 0, 7)))
 	s.arrival = s.do(arrivals.RecordArrival{Facts: facts, Personal: core.Personal{Given: "Zuri", Family: "Quill"}}).Began[0]
-	hits, err := s.store.FindRooms(s.t.Context(), core.RoomSearch{Dates: facts.Wanted()})
+	hits, err := s.store.FindRooms(s.t.Context(), bookings.RoomSearch{Dates: facts.Wanted()})
 	expect.NoError(s.t, err)
 	expect.Len(s.t, hits, 1, s.now)
 	booking := s.do(bookings.RequestBooking{Room: s.room, Arrivals: []core.ID{s.arrival}, Dates: facts.Wanted()}).Began[0]

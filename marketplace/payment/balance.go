@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"slices"
 
-	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/nights"
 )
 
 // balance returns what each payee of one month's list is owed, has been paid and is still to be paid. It also gives each
@@ -65,7 +65,7 @@ func setSums(rows []*sentRow) {
 	}
 }
 
-func paymentsOf(rows []*sentRow) (all RentpaidAmounts) {
+func paymentsOf(rows []*sentRow) (all Amounts) {
 	for _, r := range rows {
 		if r.paid == nil {
 			continue
@@ -103,10 +103,10 @@ func (m *Month) Balances() Balances {
 }
 
 // Stays divides [Month.Balances] by stay. A correction joins the rent that it corrects, if the list has both.
-func (m *Month) Stays() (all []RentpaidStay) {
-	places, owed := map[RentpaidStay]int{}, map[RentpaidStay][]core.RentRow{}
+func (m *Month) Stays() (all []StayBalance) {
+	places, owed := map[StayBalance]int{}, map[StayBalance][]core.RentRow{}
 	for _, r := range m.tableRows() {
-		key := RentpaidStay{Payee: r.host.key, Booking: r.Booking, Month: monthOf(r.From).From}
+		key := StayBalance{Payee: r.host.key, Booking: r.Booking, Month: monthOf(r.From).From}
 		if _, known := places[key]; !known {
 			places[key] = len(all)
 			all = append(all, key)
@@ -117,8 +117,90 @@ func (m *Month) Stays() (all []RentpaidStay) {
 			s.Add(r.sums)
 			owed[key] = append(owed[key], r.RentRow)
 			s.Nights = roomNights(owed[key])
-			s.Calculation = bookings.Calculation(s.Calculation, r.Nights, r.Week, r.Owed)
+			s.Calculation = nights.RentCalculation(s.Calculation, r.Nights, r.Week, r.Owed)
 		}
 	}
 	return all
+}
+
+// HowRecovered tells a host what happens to rent that was overpaid.
+const HowRecovered = "We will deduct this from later rent, or ask you to repay it."
+
+// Sums says what is left of some rent. Owed less Paid always equals ToPay less ToRecover, and those are never negative.
+type Sums struct {
+	Owed, Paid, ToPay, ToRecover core.Pence
+}
+
+// Add adds other sums to these.
+func (s *Sums) Add(other Sums) {
+	s.Owed += other.Owed
+	s.Paid += other.Paid
+	s.ToPay += other.ToPay
+	s.ToRecover += other.ToRecover
+}
+
+// Headline returns words such as "To pay: £14.00. Already paid: £308.00."
+func (s Sums) Headline() string {
+	words := "To pay: " + s.ToPay.String() + "."
+	if s.Paid > 0 {
+		words += " Already paid: " + s.Paid.String() + "."
+	}
+	if s.ToRecover > 0 {
+		words += " To recover: " + s.ToRecover.String() + "."
+	}
+	return words
+}
+
+// Balance is one payee's part of a month's list.
+type Balance struct {
+	Payee
+	Sums
+	Name     string     // empty in a [MonthProgress]
+	Missed   core.Pence // the part of ToPay that was returned, or left out of a payment
+	Payments Amounts    // oldest first
+	LastSent core.Date  // when finance got the newest row that is open
+
+	// Only a [MonthProgress] has these.
+	Lowered core.Pence       // how much missed rent has gone down since it was exported
+	Open    []core.PayeePaid // the open rows, if it is unsettled
+}
+
+// Unsettled reports whether the payee needs more than the list's own payment.
+func (b Balance) Unsettled() bool { return b.Missed > 0 || b.ToRecover > 0 }
+
+// Balances has each payee of a list once.
+type Balances []Balance
+
+// Total adds up the balances. One payee's debt never lowers what the others are paid.
+func (all Balances) Total() (sum Sums) {
+	for _, b := range all {
+		sum.Add(b.Sums)
+	}
+	return sum
+}
+
+// Of returns one payee's balance, which may be zero.
+func (all Balances) Of(payee Payee) Balance {
+	for i := range all {
+		if all[i].Payee == payee {
+			return all[i]
+		}
+	}
+	return Balance{}
+}
+
+// Where returns the balances that pass a test.
+func (all Balances) Where(wanted func(Balance) bool) Balances {
+	return slices.DeleteFunc(slices.Clone(all), func(b Balance) bool { return !wanted(b) })
+}
+
+// StayBalance is what a list has for one booking's nights in one month.
+type StayBalance struct {
+	Payee
+	Sums
+	Booking           core.ID
+	Month             core.Date
+	Nights            int
+	Host, Guest, Room string
+	Calculation       string
 }

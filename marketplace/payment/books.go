@@ -9,6 +9,7 @@ import (
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/nights"
 )
 
 // BooksSource knows what has been exported. The store is one.
@@ -19,7 +20,7 @@ type BooksSource interface {
 // View is a query's view, which can also work out rent.
 type View interface {
 	command.View
-	HostRent(host core.ID) (RentpaidAmounts, error)
+	HostRent(host core.ID) (Amounts, error)
 	PaymentBooks(org string) (*Books, error)
 }
 
@@ -35,7 +36,7 @@ type Books struct {
 	Paid     []*core.Entry // and of kind payment.paid
 	Payees   []*core.Entry // and of kind payment.payee
 	Bookings []Booking
-	Stays    []bookings.Stay // whole, as the ledger has them
+	Stays    []nights.Stay // whole, as the ledger has them
 
 	// Rooms says, by booking, who is paid. Only each room's ID, home, supply, organisation and hosts are needed.
 	Rooms  map[core.ID]*core.Room
@@ -306,7 +307,7 @@ func multiplied(r core.RentRow) core.Pence {
 	return core.Rent(r.Week, r.Nights)
 }
 
-func total(rows []core.RentRow) (sum Amounts) {
+func total(rows []core.RentRow) (sum Charge) {
 	for _, r := range rows {
 		sum.Nights, sum.Owed = sum.Nights+r.Nights, sum.Owed+r.Owed
 		if r.FromGuest {
@@ -345,3 +346,21 @@ func monthOf(day core.Date) core.Range {
 }
 
 func monthName(day core.Date) string { return day.Time().Format("January 2006") }
+
+// Cost returns the rent that the trust pays with its own money, by booking, for the nights slept in some whole months.
+func (b *Books) Cost(months core.Range) map[core.ID]core.Pence {
+	cost := map[core.ID]core.Pence{}
+	owed, _ := b.owed(b.index(), func(m trustMonth) bool { return months.From <= m.month && m.month < months.To })
+	for a, rows := range owed {
+		if !a.fromGuest {
+			cost[a.booking] += total(rows).Owed
+		}
+	}
+	return cost
+}
+
+// LacksPayer reports whether nobody is recorded as paying for a stay in some whole months, so that the cost may be higher.
+func (b *Books) LacksPayer(months core.Range) bool {
+	_, noPayer := b.owed(b.index(), func(m trustMonth) bool { return months.From <= m.month && m.month < months.To })
+	return len(noPayer) > 0
+}

@@ -27,9 +27,9 @@ type Guarantee struct {
 	Left    core.Date // the trust
 }
 
-// GuaranteesRead returns the guarantees that the user's trust gives or its arrivals have. A guarantee
+// ReadGuarantees returns the guarantees that the user's trust gives or its arrivals have. A guarantee
 // outlasts a closed record.
-func GuaranteesRead(ctx context.Context, src GuaranteesSource) (all []Guarantee, _ error) {
+func ReadGuarantees(ctx context.Context, src GuaranteesSource) (all []Guarantee, _ error) {
 	rows, err := src.Arrivals(ctx, guests.ArrivalFilter{Closed: true})
 	if err != nil {
 		return nil, err
@@ -52,29 +52,29 @@ func GuaranteesRead(ctx context.Context, src GuaranteesSource) (all []Guarantee,
 	return all, err
 }
 
-// Report returns the guarantees as a document with one section.
-func Report(all []Guarantee, ref *assets.Reference, now time.Time) report.Report {
+// GuaranteesReport returns the guarantees as a document with one section.
+func GuaranteesReport(all []Guarantee, ref *assets.Reference, now time.Time) report.Report {
 	table := &report.Table{Columns: []report.Column{
 		{Title: "Name"}, {Title: "Guarantor"}, {Title: "Status"}, {Title: "Moving date"}, {Title: "Left the trust"},
 	}}
 	for _, g := range all {
 		table.Rows = append(table.Rows, []report.Cell{
 			report.Text(g.Name), report.Text(ref.OrganisationName(g.Home.Org)), report.Text(g.Home.Guarantor.Label()),
-			guaranteesDateCell(g.Home.From), guaranteesDateCell(g.Left),
+			dateOrBlank(g.Home.From), dateOrBlank(g.Left),
 		})
 	}
 	return report.Report{Title: "Guarantees", Made: now, Sections: []report.Section{{Heading: "Guarantees", Table: table}}}
 }
 
-func guaranteesDateCell(day core.Date) report.Cell {
+func dateOrBlank(day core.Date) report.Cell {
 	if day.IsZero() {
 		return report.Text("")
 	}
 	return report.Date(day.Time())
 }
 
-// Writer writes the report as a workbook if the file's name asks for one, and otherwise as CSV.
-func Writer(r report.Report, path string) func(io.Writer) error {
+// GuaranteesWriter writes the report as a workbook if the file's name asks for one, and otherwise as CSV.
+func GuaranteesWriter(r report.Report, path string) func(io.Writer) error {
 	return func(w io.Writer) error {
 		if report.FormatOf(path) == "xlsx" {
 			return report.WriteXLSX(w, r)

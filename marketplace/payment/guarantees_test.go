@@ -3,7 +3,7 @@ package payment_test
 import (
 	"testing"
 
-	"settle.example/settle/app/ui/smallscheme"
+	"settle.example/settle/app/screen/smallscheme"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/core"
@@ -28,7 +28,7 @@ func TestOnlyTheTrustsInvolvedListAGuarantee(t *testing.T) {
 		s.Join("Una", "RA2", core.RoleLead): 0,
 		s.Join("Sam", "RXX", core.RoleHost): 0,
 	} {
-		all, err := payment.GuaranteesRead(t.Context(), reader.Store)
+		all, err := payment.ReadGuarantees(t.Context(), reader.Store)
 		expect.NoError(t, err)
 		expect.Len(t, all, want)
 	}

@@ -10,6 +10,7 @@ import (
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/markettest"
+	"settle.example/settle/marketplace/nights"
 	"settle.example/settle/marketplace/payment"
 )
 
@@ -30,13 +31,13 @@ func newOffice(t *testing.T, terms core.PaymentTerms) *office {
 }
 
 // stay adds or replaces the nth stay.
-func (o *office) stay(n int, nights core.Range, week core.Pence, earlier ...core.EarlierRent) {
+func (o *office) stay(n int, theNights core.Range, week core.Pence, earlier ...core.EarlierRent) {
 	if n == len(o.Stays) {
-		o.Stays, o.Bookings = append(o.Stays, bookings.Stay{}), append(o.Bookings, payment.Booking{})
+		o.Stays, o.Bookings = append(o.Stays, nights.Stay{}), append(o.Bookings, payment.Booking{})
 	}
 	id := core.ID{1, byte(n), byte(n >> 8)}
-	o.Stays[n] = bookings.Stay{Booking: id, Paid: nights, Week: week, Earlier: earlier}
-	o.Bookings[n].BookingRow = bookings.BookingRow{Booking: id, GuestOrg: "RA2", State: core.StateCompleted, Dates: nights}
+	o.Stays[n] = nights.Stay{Booking: id, Paid: theNights, Week: week, Earlier: earlier}
+	o.Bookings[n].BookingRow = bookings.BookingRow{Booking: id, GuestOrg: "RA2", State: core.StateCompleted, Dates: theNights}
 }
 
 // knowing is the view of a computer that has some exports.

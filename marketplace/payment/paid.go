@@ -22,7 +22,7 @@ func (m *Month) MarkPaid(on core.Date) command.Command { return markPaid{month: 
 
 // EarlierUnpaid returns the earlier months that were sent, and are not marked as paid.
 func (m *Month) EarlierUnpaid() Months {
-	return m.Months.Where(func(each RentpaidMonth) bool { return each.First < m.Days.From && each.Unmarked })
+	return m.Months.Where(func(each MonthProgress) bool { return each.First < m.Days.From && each.Unmarked })
 }
 
 // MarkPaidExcept marks the month and any earlier ones, and records that some payees were not paid.

@@ -16,14 +16,14 @@ type paidOutside struct {
 // PaidOutside returns the command that records the months from first to last as paid, without a file. It only covers
 // months that have ended and were never sent.
 func (m *Month) PaidOutside(first, last core.Date) command.Command {
-	return paidOutside{books: m.books, months: m.Months.NeverSent().Where(func(each RentpaidMonth) bool {
+	return paidOutside{books: m.books, months: m.Months.NeverSent().Where(func(each MonthProgress) bool {
 		return each.First >= first && each.First <= last
 	})}
 }
 
 // HostPaidOutside records that one host has been paid for the month. The others stay on its list.
 func (m *Month) HostPaidOutside(host Payee) command.Command {
-	c := paidOutside{books: m.books, months: Months{m.Progress()}.Where(RentpaidMonth.NewToFinance), only: []core.ID{}}
+	c := paidOutside{books: m.books, months: Months{m.Progress()}.Where(MonthProgress.NewToFinance), only: []core.ID{}}
 	for _, stay := range m.Stays() {
 		if stay.Payee == host {
 			c.only = append(c.only, stay.Booking)

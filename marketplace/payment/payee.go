@@ -120,3 +120,31 @@ func (m *Month) FindHost(typed string) (none Balance, _ error) {
 	}
 	return none, core.Errorf(core.Invalid, "More than one host matches %q. Enter the payee reference instead.", typed)
 }
+
+// Payee is who receives some rent. It tells hosts apart, even if they have the same name or none.
+type Payee struct {
+	ID  core.ID // a member, or else the home or room of a host who is not one
+	Org string  // instead, for an organisation's room
+}
+
+// Reference identifies the payee to finance. An organisation's is its code.
+func (p Payee) Reference() string {
+	if p.ID.IsZero() {
+		return p.Org
+	}
+	return PayeeReference(p.ID)
+}
+
+const referencePrefix, referenceDigits = "H-", 10
+
+// PayeeReference returns what identifies a host in the lists for finance. The letter stops a spreadsheet reading it as a number.
+func PayeeReference(host core.ID) string { return referencePrefix + host.String()[:referenceDigits] }
+
+// ParsePayeeReference returns a typed payee reference as [PayeeReference] writes it, or "" for any other text.
+func ParsePayeeReference(text string) string {
+	digits, found := strings.CutPrefix(strings.ToUpper(strings.TrimSpace(text)), referencePrefix)
+	if !found || len(digits) != referenceDigits || strings.Trim(digits, "0123456789ABCDEF") != "" {
+		return ""
+	}
+	return referencePrefix + strings.ToLower(digits)
+}

@@ -31,7 +31,7 @@ func TestTermsThatFollowAGuest(t *testing.T) {
 		"someone else's payer": {[]core.Fact{usual(first-30, trustPays(28)), &core.GuestPayerSet{Arrival: core.ID{8}, Payer: core.PayerGuest}}, trustPays(18)},
 	} {
 		b := &bookings.BookingDetail{BookingRow: booking(1, core.StateConfirmed, first, 28)}
-		stay := payment.Of(statements(t, c.facts...), b, []bookings.BookingRow{booking(2, core.StateMoved, first-10, 10)})
+		stay := payment.StayOf(statements(t, c.facts...), b, []bookings.BookingRow{booking(2, core.StateMoved, first-10, 10)})
 		expect.Equal(t, stay.Terms, c.want, name)
 	}
 }
@@ -85,7 +85,7 @@ func TestAHostIsWarnedWhenPastNightsChangePayer(t *testing.T) {
 		warning := x.books().PaidAlready(&core.Entry{Fact: &core.PaymentSet{Booking: x.sam, Terms: c.terms}})
 		expect.Contains(t, warning, "The trust may already have paid the host £", name)
 		x.lead.Do(payment.Set{Booking: x.sam, Terms: c.terms})
-		stay, err := payment.Read(t.Context(), x, &bookings.BookingDetail{BookingRow: x.row(x.sam), Fold: *x.Booking(x.sam)})
+		stay, err := payment.ReadStay(t.Context(), x, &bookings.BookingDetail{BookingRow: x.row(x.sam), Fold: *x.Booking(x.sam)})
 		expect.NoError(t, err)
 		expect.Contains(t, stay.PaidAlreadyForHost(), c.want, name)
 		expect.Equal(t, stay.PaidAlreadyForHost() == "", c.want == "", name)
@@ -121,7 +121,7 @@ func TestSavingAFormUnchangedKeepsCarriedTerms(t *testing.T) {
 		"back to the default":   {[]core.Fact{own, carried}, core.PaymentTerms{}, false},
 		"nothing was carried":   {[]core.Fact{own}, guestPays, false},
 	} {
-		stay := payment.Of(statements(t, c.facts...), &bookings.BookingDetail{BookingRow: booking(1, core.StateConfirmed, first, 28)}, nil)
+		stay := payment.StayOf(statements(t, c.facts...), &bookings.BookingDetail{BookingRow: booking(1, core.StateConfirmed, first, 28)}, nil)
 		expect.Equal(t, stay.Change(c.saved, 0).DepositOnly, c.keeps, name)
 	}
 }

@@ -25,7 +25,7 @@ func (s stubs) WhoPays(ctx context.Context, booking core.ID) (payment.Stay, erro
 	b, bookingErr := s.BookingDetail(ctx, booking)
 	facts, factsErr := s.PaymentFacts(ctx, b.GuestOrg)
 	others, err := s.Bookings(ctx, bookings.BookingFilter{Arrival: b.Arrival})
-	return payment.Of(facts, &b, others), errors.Join(bookingErr, factsErr, err)
+	return payment.StayOf(facts, &b, others), errors.Join(bookingErr, factsErr, err)
 }
 
 // answering is a store that knows who pays better than a list of bookings does.
@@ -45,8 +45,8 @@ func TestTheStoreCountsNightsThatTheReaderCannotList(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			b := &bookings.BookingDetail{BookingRow: booking(1, core.StateConfirmed, first, 28)}
 			change(b)
-			known := payment.Of(statements(t, usual), b, []bookings.BookingRow{booking(2, core.StateCompleted, first-10, 10)})
-			stay, err := payment.Read(t.Context(), answering{source{facts: []core.Fact{usual}}, known}, b)
+			known := payment.StayOf(statements(t, usual), b, []bookings.BookingRow{booking(2, core.StateCompleted, first-10, 10)})
+			stay, err := payment.ReadStay(t.Context(), answering{source{facts: []core.Fact{usual}}, known}, b)
 			expect.NoError(t, err)
 			expect.Equal(t, stay.Terms.Nights, 18)
 		})

@@ -7,10 +7,11 @@ import (
 
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/nights"
 )
 
-// Source is the queries that a stay's terms are read from.
-type Source interface {
+// StaySource is the queries that a stay's terms are read from.
+type StaySource interface {
 	HostSource
 	PaymentFacts(ctx context.Context, org string) (bookings.PaymentFacts, error)
 	Bookings(ctx context.Context, f bookings.BookingFilter) ([]bookings.BookingRow, error)
@@ -28,7 +29,7 @@ type Stay struct {
 	days   bookings.StayDays
 	dues   []core.Due
 	nights core.Range
-	priced bookings.Stay
+	priced nights.Stay
 	facts  bookings.PaymentFacts
 	org    string // the guests', as it was when they booked
 	guests []sharer
@@ -46,8 +47,8 @@ type HostSource interface {
 	WhoPays(ctx context.Context, booking core.ID) (Stay, error)
 }
 
-// Read returns who pays for a booking.
-func Read(ctx context.Context, from Source, b *bookings.BookingDetail) (Stay, error) {
+// ReadStay returns who pays for a booking.
+func ReadStay(ctx context.Context, from StaySource, b *bookings.BookingDetail) (Stay, error) {
 	if b.Side == core.SideHost {
 		return from.WhoPays(ctx, b.Booking)
 	}
@@ -58,15 +59,15 @@ func Read(ctx context.Context, from Source, b *bookings.BookingDetail) (Stay, er
 	return readWith(ctx, from, facts, b)
 }
 
-func readWith(ctx context.Context, from Source, facts bookings.PaymentFacts, b *bookings.BookingDetail) (Stay, error) {
+func readWith(ctx context.Context, from StaySource, facts bookings.PaymentFacts, b *bookings.BookingDetail) (Stay, error) {
 	if b.Arrival.IsZero() || len(facts.Entries) == 0 {
-		return Of(facts, b, nil), nil
+		return StayOf(facts, b, nil), nil
 	}
 	others, err := from.Bookings(ctx, bookings.BookingFilter{Arrival: b.Arrival, GuestOrg: b.GuestOrg})
 	if err != nil {
 		return Stay{}, err
 	}
-	s := Of(facts, b, others)
+	s := StayOf(facts, b, others)
 	if s.Shared() || len(others) > 1 || s.isCarried() || b.GuestOrg != facts.Org {
 		// Rows do not say who shared or left early.
 		known, err := from.WhoPays(ctx, b.Booking)
@@ -79,17 +80,17 @@ func readWith(ctx context.Context, from Source, facts bookings.PaymentFacts, b *
 	return s, nil
 }
 
-// Of returns who pays for a booking, given all the bookings of its first guest.
-func Of(facts bookings.PaymentFacts, b *bookings.BookingDetail, others []bookings.BookingRow) Stay {
+// StayOf returns who pays for a booking, given all the bookings of its first guest.
+func StayOf(facts bookings.PaymentFacts, b *bookings.BookingDetail, others []bookings.BookingRow) Stay {
 	all := make([]Booking, len(others))
 	for i := range others {
 		all[i] = Booking{BookingRow: others[i], Everyone: []core.ID{b.Arrival}}
 	}
-	return OfGuests(facts, b, all)
+	return StayOfGuests(facts, b, all)
 }
 
-// OfGuests returns who pays for a booking, given the bookings of all its guests.
-func OfGuests(facts bookings.PaymentFacts, b *bookings.BookingDetail, others []Booking) Stay {
+// StayOfGuests returns who pays for a booking, given the bookings of all its guests.
+func StayOfGuests(facts bookings.PaymentFacts, b *bookings.BookingDetail, others []Booking) Stay {
 	all := make([]*Booking, len(others))
 	for i := range others {
 		all[i] = &others[i]
@@ -112,9 +113,9 @@ func (b *Booking) WhoPays(facts bookings.PaymentFacts, byGuest map[core.ID][]*Bo
 func newStay(facts bookings.PaymentFacts, b *Booking, bookingsOf func(core.ID) []*Booking) Stay {
 	s := Stay{
 		Booking: b.Booking, Trust: facts.OrgName, MayChange: facts.MayChange,
-		facts: facts, org: b.GuestOrg, days: bookings.DaysOf(&b.BookingRow, b.Dues), dues: b.Dues,
+		facts: facts, org: b.GuestOrg, days: bookings.StayDaysOfRow(&b.BookingRow, b.Dues), dues: b.Dues,
 	}
-	s.nights, s.priced = s.days.Paid, bookings.Stay{Week: b.Week, Began: s.days.Paid.From}
+	s.nights, s.priced = s.days.Paid, nights.Stay{Week: b.Week, Began: s.days.Paid.From}
 	s.seat(b, bookingsOf)
 	s.resolve()
 	return s

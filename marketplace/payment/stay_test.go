@@ -9,6 +9,7 @@ import (
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/nights"
 	"settle.example/settle/marketplace/payment"
 )
 
@@ -67,7 +68,7 @@ func TestHowManyNightsTheTrustPaysFor(t *testing.T) {
 		"another trust's nights":   {source{[]core.Fact{usual}, []bookings.BookingRow{elsewhere}}, 28},
 		"a cancelled first room":   {source{[]core.Fact{usual}, []bookings.BookingRow{booking(2, core.StateCancelled, first-10, 10)}}, 28},
 	} {
-		stay, err := payment.Read(t.Context(), stubs{c.source}, &bookings.BookingDetail{BookingRow: booking(1, core.StateConfirmed, first, 42)})
+		stay, err := payment.ReadStay(t.Context(), stubs{c.source}, &bookings.BookingDetail{BookingRow: booking(1, core.StateConfirmed, first, 42)})
 		expect.NoError(t, err)
 		trust, guest := stay.Parts()
 		expect.Equal(t, []int{trust.Nights.Nights(), guest.Nights.Nights()}, []int{c.want, 42 - c.want}, name)
@@ -80,10 +81,10 @@ func TestThePartsAddUpToThePenny(t *testing.T) {
 		b := &bookings.BookingDetail{BookingRow: booking(1, core.StateConfirmed, first, core.Date(number(200, "nights")))}
 		b.Week = core.Pence(number(20000, "rent"))
 		b.Fold = core.Booking{Dates: b.Dates, Week: b.Week, Earlier: []core.EarlierRent{{Until: first + core.Date(number(60, "change")), Week: 9999}}}
-		stay, err := payment.Read(t.Context(), stubs{source{facts: []core.Fact{&core.PaymentSet{Booking: b.Booking, Terms: trustPays(number(100, "paid"))}}}}, b)
+		stay, err := payment.ReadStay(t.Context(), stubs{source{facts: []core.Fact{&core.PaymentSet{Booking: b.Booking, Terms: trustPays(number(100, "paid"))}}}}, b)
 		expect.NoError(r, err)
 		trust, guest := stay.Parts()
-		expect.Equal(r, trust.Rent+guest.Rent, bookings.Total(&b.Fold))
+		expect.Equal(r, trust.Rent+guest.Rent, nights.TotalRent(&b.Fold))
 	})
 }
 
@@ -101,14 +102,14 @@ func TestSharersPartsAddUpToThePenny(t *testing.T) {
 			Left: []core.GuestLeft{{Arrival: core.ID{11}, On: first - 40 + used}},
 		}
 		facts := bookings.PaymentFacts{Entries: []*core.Entry{{Fact: &core.PaymentDefaultSet{Terms: trustPays(28)}}}}
-		stay := payment.OfGuests(facts, b, []payment.Booking{earlier})
+		stay := payment.StayOfGuests(facts, b, []payment.Booking{earlier})
 		var byTrust, byGuests core.Pence
 		for _, id := range b.Fold.Facts.People {
 			trust, guest := stay.For(id).Parts()
 			byTrust, byGuests = byTrust+trust.Rent, byGuests+guest.Rent
 		}
 		trust, _ := stay.Parts()
-		expect.Equal(r, []core.Pence{byTrust, byTrust + byGuests}, []core.Pence{trust.Rent, bookings.Total(&b.Fold)})
+		expect.Equal(r, []core.Pence{byTrust, byTrust + byGuests}, []core.Pence{trust.Rent, nights.TotalRent(&b.Fold)})
 		expect.Equal(r, stay.For(core.ID{11}).Terms.Nights, max(0, 28-int(used)), "only the nights that she had count")
 	})
 }
@@ -127,7 +128,7 @@ func TestImportedNightsUseUpPaidNights(t *testing.T) {
 			b := &bookings.BookingDetail{BookingRow: booking(1, core.StateConfirmed, first, 28)}
 			facts := statements(t, &core.PaymentDefaultSet{From: first - 30, Terms: trustPays(28)})
 			facts.ImportedNights = map[core.ID][]core.Range{b.Arrival: {c.imported}, {77}: {theNights(first-5, 5)}}
-			expect.Equal(t, payment.Of(facts, b, nil).Terms, c.want)
+			expect.Equal(t, payment.StayOf(facts, b, nil).Terms, c.want)
 		})
 	}
 }

@@ -38,10 +38,10 @@ func TestASummarySaysWhoPaysAndAnyDeposit(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			b := bookings.BookingDetail{BookingRow: booking(1, core.StateConfirmed, first, 7)}
 			b.Fold.Facts.People = c.guests
-			expect.Contains(t, strings.Join(payment.Of(statements(t, c.fact), &b, nil).Summary(), " "), c.want)
+			expect.Contains(t, strings.Join(payment.StayOf(statements(t, c.fact), &b, nil).Summary(), " "), c.want)
 		})
 	}
-	stay := payment.Of(statements(t, usual), &bookings.BookingDetail{BookingRow: booking(1, core.StateConfirmed, first, 7)}, nil)
+	stay := payment.StayOf(statements(t, usual), &bookings.BookingDetail{BookingRow: booking(1, core.StateConfirmed, first, 7)}, nil)
 	expect.Contains(t, stay.ForReader(true)[0], "pays you")
 	expect.Contains(t, stay.ForReader(false)[0], "pays the host")
 	expect.Lacks(t, strings.Join(stay.Summary(), " "), "deposit")
@@ -72,7 +72,7 @@ func TestAHostIsOnlyToldOfARealChangeOfPayer(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			facts := statements(t, &core.PaymentSet{Booking: b.Booking, Terms: c.was}, &core.PaymentSet{Booking: b.Booking, Terms: c.now})
 			facts.Entries[1].Clock = core.Clock(first.Time().UnixMilli()) << 16
-			expect.Equal(t, !payment.Of(facts, &bookings.BookingDetail{BookingRow: b}, nil).PayerChanged().IsZero(), c.changed)
+			expect.Equal(t, !payment.StayOf(facts, &bookings.BookingDetail{BookingRow: b}, nil).PayerChanged().IsZero(), c.changed)
 		})
 	}
 }

@@ -113,7 +113,7 @@ func (x *trust) PaymentFacts(_ context.Context, org string) (bookings.PaymentFac
 	return bookings.PaymentFactsOf(x.System(), x.lead.View().Actor(), terms, org, x.Today()), nil
 }
 
-func (x *trust) Stays(_ context.Context, f nights.NightsFilter) ([]bookings.Stay, error) {
+func (x *trust) Stays(_ context.Context, f nights.Filter) ([]nights.Stay, error) {
 	return nights.SelectStays(x.books().Stays, f, x.System()), nil
 }
 

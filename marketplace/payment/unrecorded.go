@@ -10,6 +10,7 @@ import (
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/nights"
 )
 
 // A stay whose arrival is overdue owes nothing yet. This file works out what it would owe.
@@ -27,7 +28,7 @@ func (b *Books) AddOverdue(room *core.Room, booking *core.Booking) {
 	b.overdue = append(b.overdue, overdue{booking.ID, sentRow{}.payeeIn(room, b.Merges), nights, booking.Week, booking.Earlier})
 }
 
-// overdue is much smaller than a [bookings.Stay], because Home may read thousands.
+// overdue is much smaller than a [nights.Stay], because Home may read thousands.
 type overdue struct {
 	booking core.ID
 	payee   Payee
@@ -36,8 +37,8 @@ type overdue struct {
 	earlier []core.EarlierRent
 }
 
-func (o overdue) stay() bookings.Stay {
-	return bookings.Stay{Booking: o.booking, Paid: o.nights, Began: o.nights.From, Week: o.week, Earlier: o.earlier}
+func (o overdue) stay() nights.Stay {
+	return nights.Stay{Booking: o.booking, Paid: o.nights, Began: o.nights.From, Week: o.week, Earlier: o.earlier}
 }
 
 // estimate adds the overdue stays to the months that are due. unexported is the rows behind those months.
@@ -69,7 +70,7 @@ func (b *Books) estimate(lists []*exported, due Months, unexported []core.RentRo
 		notSent[m.First] += m.NotSent
 	}
 	for _, first := range slices.Sorted(maps.Keys(notSent)) {
-		e.Months = append(e.Months, RentpaidMonth{First: first, NotSent: notSent[first]})
+		e.Months = append(e.Months, MonthProgress{First: first, NotSent: notSent[first]})
 	}
 	b.addUnpaidHosts(hosts, unexported)
 	e.Hosts, e.Next = len(hosts), nextToExport(e.Months, lists)
@@ -197,12 +198,12 @@ func (m *Month) Ongoing() (all []Ongoing) {
 
 // AsPlanned returns the month as it will be once the guests of some of its Additions are recorded as arriving as booked.
 // Once its file is written, do record instead of its List. That saves the arrivals and the list together, or neither.
-func (m *Month) AsPlanned(theBookings []core.ID) (then *Month, record command.Command) {
+func (m *Month) AsPlanned(chosen []core.ID) (then *Month, record command.Command) {
 	var batch command.Batch
 	var rest []Addition
 	arrived := map[core.ID]bool{}
 	for _, a := range m.Additions {
-		if !slices.Contains(theBookings, a.Booking) {
+		if !slices.Contains(chosen, a.Booking) {
 			rest = append(rest, a)
 			continue
 		}
@@ -228,7 +229,7 @@ func (m *Month) staysAssuming(arrived map[core.ID]bool) []monthStay {
 		n := slices.IndexFunc(m.books.overdue, func(o overdue) bool { return o.booking == s.booking.Booking })
 		booking, slept := *s.booking, m.books.overdue[n].stay()
 		booking.State, slept.Paid = core.StateArrived, slept.Paid.Clip(m.Days)
-		stays[i].booking, stays[i].slept = &booking, []bookings.Stay{slept}
+		stays[i].booking, stays[i].slept = &booking, []nights.Stay{slept}
 	}
 	return stays
 }
@@ -240,8 +241,95 @@ func (m *Month) uncheckedWarning() string {
 		return ""
 	}
 	words := plural.Count(stays, "stay is", "stays are") + " not counted yet because nobody has recorded that the guest arrived."
-	if sum := Added(m.Additions); sum > 0 {
+	if sum := TotalAdded(m.Additions); sum > 0 {
 		words += " This leaves out up to " + sum.String() + " of rent."
 	}
 	return words
+}
+
+// Estimate is the rent of past months that finance has not been sent, if every overdue guest arrived as booked. It has
+// no months unless such a stay would add to the rent.
+type Estimate struct {
+	Months  Months // with only First and NotSent
+	Hosts   int
+	Stays   int       // whose arrival is overdue
+	Next    core.Date // the month to export first
+	NoPayer bool      // an overdue stay is left out, because nobody has recorded who pays
+}
+
+// Lodging names a stay.
+type Lodging struct {
+	Booking     core.ID
+	Guest, Host string
+}
+
+// Who returns "Ada Alder, with Iris Okafor".
+func (l Lodging) Who() string { return l.Guest + ", with " + l.Host }
+
+// Addition is what a stay would add to a month's list if its arrival were recorded on its probable first night.
+type Addition struct {
+	Lodging
+	Dates      core.Range // as booked
+	FirstNight core.Date
+	Owed       core.Pence
+	Earlier    core.Pence // the part of Owed that adjusts earlier months
+}
+
+// Ongoing is a stay that an export may have to ask about.
+type Ongoing struct {
+	Lodging
+	Nights core.Range // that the list pays for
+	Owed   core.Pence
+
+	ToDecide []core.Range // those that are not paid yet, and that no lead has chosen to pay as booked
+	HasLeft  bool
+	InHome   bool // its host is a person
+}
+
+// TotalAdded returns what some stays would add together.
+func TotalAdded(all []Addition) (sum core.Pence) {
+	for _, a := range all {
+		sum += a.Owed
+	}
+	return sum
+}
+
+// CheckAndExport is a task's way to a month's list. The user has to choose the stays and a file, so it cannot be run.
+type CheckAndExport struct {
+	Org   string
+	Month core.Date
+}
+
+// Decide implements [command.Command].
+func (CheckAndExport) Decide(command.View) ([]core.Draft, error) {
+	return nil, core.Errorf(core.Invalid, "Choose where to save the list of rent owed.")
+}
+
+// ViewBooking is a way to a booking's page. It cannot be run either.
+type ViewBooking struct{ Booking core.ID }
+
+// Decide implements [command.Command].
+func (ViewBooking) Decide(command.View) ([]core.Draft, error) {
+	return nil, core.Errorf(core.Invalid, "Open the booking to see what you can change.")
+}
+
+// Listed returns what this list pays for a booking. Its nights are those of the trust's other lists, if this one pays for
+// none. It has no names.
+func (m *Month) Listed(booking core.ID) (stay Ongoing, isListed bool) {
+	isOther := func(r core.RentRow) bool { return r.Booking != booking }
+	rows := slices.DeleteFunc(slices.Clone(m.List.Rows), isOther)
+	if spanOf(rows).Nights() <= 0 {
+		for _, list := range m.books.unreplaced() {
+			if list.counts && list.Month != m.Days.From {
+				rows = append(rows, list.Rows...)
+			}
+		}
+	}
+	stay.Booking, stay.Nights = booking, spanOf(slices.DeleteFunc(rows, isOther))
+	for _, s := range m.Stays() {
+		if s.Booking == booking {
+			stay.Owed += s.ToPay
+		}
+	}
+	return stay, stay.Nights.Nights() > 0
 }

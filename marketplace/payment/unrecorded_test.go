@@ -55,7 +55,7 @@ func TestExportingAsPlannedRecordsTheArrivalWithTheList(t *testing.T) {
 	expect.Equal(t, unchanged.Owed, 30000)
 
 	then, record := x.month(january).AsPlanned([]core.ID{id})
-	expect.Equal(t, then.Amounts.Nights, 37)
+	expect.Equal(t, then.Charge.Nights, 37)
 	expect.Equal(t, then.Owed, 37000)
 	x.lead.Do(record)
 	expect.Equal(t, x.Booking(id).ArrivedOn, january+24)

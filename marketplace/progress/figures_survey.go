@@ -8,14 +8,14 @@ import (
 	"settle.example/settle/internal/plural"
 )
 
-// UnknownGroup has the survey results from before Settle recorded whom they were about.
-const UnknownGroup = ""
+// unknownGroup has the survey results from before Settle recorded whom they were about.
+const unknownGroup = ""
 
 // maxSurveyResults is as many as a fact can hold.
 const maxSurveyResults = 32
 
 // SurveyGroups are the groups that can have survey results, in the order that they are shown.
-var SurveyGroups = append(slices.Clip(Groups), Choice{UnknownGroup, "Group not recorded"})
+var SurveyGroups = append(slices.Clip(Groups), Choice{unknownGroup, "Group not recorded"})
 
 // SurveyKey is a result's key in a year's Survey. It is stored, so its form must not change.
 func SurveyKey(group, question string) string { return strings.TrimPrefix(group+"_"+question, "_") }
@@ -36,7 +36,7 @@ func (y Year) Surveyed(group string) bool {
 
 // ForGroup adds whom a result is about to some words: "48% (trained overseas)".
 func ForGroup(words string, group Choice) string {
-	if group.Key == UnknownGroup {
+	if group.Key == unknownGroup {
 		return words
 	}
 	return words + " (" + strings.ToLower(group.Label[:1]) + group.Label[1:] + ")"

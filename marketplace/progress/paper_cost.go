@@ -5,7 +5,6 @@ import (
 	"maps"
 	"slices"
 
-	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/nights"
 	"settle.example/settle/marketplace/report"
@@ -75,7 +74,7 @@ func costIn(ctx context.Context, src Source, in period, only string) (cost, erro
 	if rent, _ := whole.Rent.Number(); rent == 0 { // the cost is hidden or zero if the rent is
 		return cost{amount: whole.Rent, nights: whole.Nights}, nil
 	}
-	stays, err := src.Stays(ctx, nights.NightsFilter{From: in.From, To: in.To, GuestOrg: only, Follow: true, Unnamed: true})
+	stays, err := src.Stays(ctx, nights.Filter{From: in.From, To: in.To, GuestOrg: only, Follow: true, Unnamed: true})
 	if err != nil {
 		return cost{}, err
 	}
@@ -97,8 +96,8 @@ func costIn(ctx context.Context, src Source, in period, only string) (cost, erro
 }
 
 // publishCost also protects the remaining rent, which a reader can work out from the total.
-func publishCost(stays []bookings.Stay, spent map[core.ID]core.Pence, lacksPayer, exact bool) cost {
-	var paid, remaining []bookings.Stay
+func publishCost(stays []nights.Stay, spent map[core.ID]core.Pence, lacksPayer, exact bool) cost {
+	var paid, remaining []nights.Stay
 	var sum core.Pence
 	for _, s := range stays {
 		share := min(spent[s.Booking], s.Rent())
@@ -111,7 +110,7 @@ func publishCost(stays []bookings.Stay, spent map[core.ID]core.Pence, lacksPayer
 			remaining = append(remaining, s)
 		}
 	}
-	imported := slices.ContainsFunc(remaining, func(s bookings.Stay) bool { return s.Imported != nil })
+	imported := slices.ContainsFunc(remaining, func(s nights.Stay) bool { return s.Imported != nil })
 	switch {
 	case sum == 0:
 		return cost{amount: report.Text("None recorded")}
@@ -124,7 +123,7 @@ func publishCost(stays []bookings.Stay, spent map[core.ID]core.Pence, lacksPayer
 }
 
 // couldIdentify counts one guest for each stay, because those who share a room may have different payers.
-func couldIdentify(stays []bookings.Stay) bool {
+func couldIdentify(stays []nights.Stay) bool {
 	guests, rooms := map[core.ID]bool{}, map[core.ID]bool{}
 	for _, s := range stays {
 		var first core.ID

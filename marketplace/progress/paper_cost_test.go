@@ -5,8 +5,8 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/nights"
 	"settle.example/settle/marketplace/report"
 )
 
@@ -26,11 +26,11 @@ func TestCostFollowsTheRulesForSmallNumbers(t *testing.T) {
 		"one host's income":       {8, 8, 1, 100_00, "*"},
 		"no payer":                {8, 0, 2, 0, "None recorded"},
 	} {
-		var stays []bookings.Stay
+		var stays []nights.Stay
 		cost := map[core.ID]core.Pence{}
 		for i := range c.guests {
 			id := core.ID{1, i}
-			stays = append(stays, bookings.Stay{
+			stays = append(stays, nights.Stay{
 				Booking: id, Room: core.ID{2, i % c.rooms}, Persons: []core.ID{id},
 				Week: 100_00, Paid: core.Range{From: today - 7, To: today},
 			})

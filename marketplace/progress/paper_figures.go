@@ -35,7 +35,7 @@ func (b *paper) keyFigures() []report.Section {
 		money = report.Pence
 	}
 	_, hasUnrecorded := omissionOf(now.unrecorded(), previous.unrecorded())
-	theNights := func() {
+	nightRows := func() {
 		detail("Nights that guests stayed", now.total.Nights, previous.total.Nights, report.Int)
 		if hasUnrecorded {
 			row("Nights not recorded yet", now.unrecorded(), previous.unrecorded(), report.Int)
@@ -43,7 +43,7 @@ func (b *paper) keyFigures() []report.Section {
 	}
 	if _, shown := omissionOf(now.total.Nights, previous.total.Nights); shown {
 		detail("Guests who stayed"+toNearest5, b.guests(), previous.guests, report.Int)
-		theNights()
+		nightRows()
 		row("Total rent, whoever pays it", now.total.Rent, previous.total.Rent, money)
 		if c := b.cost; c != nil {
 			row("Cost to trusts"+b.only(c.org), c.now.whole(), c.previous.whole(), money)
@@ -51,7 +51,7 @@ func (b *paper) keyFigures() []report.Section {
 		}
 		detail("Estimated savings on rent", now.total.Saving, previous.total.Saving, report.Estimate)
 	} else if hasUnrecorded {
-		theNights()
+		nightRows()
 	}
 	if b.exact && b.safety.now.HostsWithGuests > 0 {
 		row(approvedLabel, approvals(b.safety.now).Cell(), approvals(b.safety.previous).Cell(), report.Int)
@@ -65,7 +65,7 @@ func (b *paper) keyFigures() []report.Section {
 	if s := b.safety; s.now.Opened+s.previous.Opened > 0 {
 		detail("Incidents opened"+b.only(s.org), report.PublishPeople(s.now.Opened), report.PublishPeople(s.previous.Opened), report.Int)
 	}
-	for _, kind := range []nights.Kind{nights.Pickups, nights.Buddies} {
+	for _, kind := range []nights.HelpKind{nights.HelpPickups, nights.HelpBuddies} {
 		if _, shown := omissionOf(now.help[kind], previous.help[kind]); shown {
 			row(kind.Label()+toNearest5, now.help[kind], previous.help[kind], report.Int)
 		}

@@ -7,7 +7,6 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/internal/test/pdftest"
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/arrivals/support"
 	"settle.example/settle/marketplace/bookings/cohort"
@@ -199,7 +198,7 @@ func TestTheBusiestFrontPageIsStillOnePage(t *testing.T) {
 	expect.NoError(t, err)
 	var pdf bytes.Buffer
 	expect.NoError(t, report.WritePDF(&pdf, r))
-	pages := pdftest.Pages(t, pdf.String())
+	pages := expect.PDFPages(t, pdf.String())
 	for _, want := range []string{"For a private meeting", "The board is asked to", "7 pledges are overdue", "Key figures"} {
 		expect.Contains(t, pages[0], want)
 	}
@@ -304,8 +303,8 @@ func TestAPaperThatMentionsAnIncidentIsForAPrivateMeeting(t *testing.T) {
 }
 
 func TestThePaperNamesShortHospitalsWithoutCounts(t *testing.T) {
-	short := []cohort.Group{{Hospitals: []string{"Crawley", "Redhill"}, Short: 3}}
-	month := func(days core.Date, groups []cohort.Group) cohort.Month {
+	short := []cohort.HospitalGroup{{Hospitals: []string{"Crawley", "Redhill"}, Short: 3}}
+	month := func(days core.Date, groups []cohort.HospitalGroup) cohort.Month {
 		return cohort.Month{Nights: core.Range{From: today + days}, Groups: groups}
 	}
 	b := &paper{cover: &Cover{}, outlook: cohort.Outlook{Months: []cohort.Month{month(0, nil), month(30, short), month(60, short)}}}

@@ -6,7 +6,6 @@ import (
 
 	"settle.example/settle/marketplace/arrivals/catchup"
 	"settle.example/settle/marketplace/arrivals/support"
-	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/nights"
 	"settle.example/settle/marketplace/report"
@@ -25,7 +24,7 @@ const phonedLabel = "Guests phoned after arriving"
 func (b *paper) readHomes(ctx context.Context) (err error) {
 	now, previous := &b.periods.now, &b.periods.previous
 	for _, p := range []*period{now, previous} {
-		if p.ledger.Supply, err = b.src.Nights(ctx, nights.NightsFilter{From: p.From, To: p.To, By: nights.BySupply}); err != nil {
+		if p.ledger.Supply, err = b.src.Nights(ctx, nights.Filter{From: p.From, To: p.To, By: nights.BySupply}); err != nil {
 			return err
 		}
 		p.ledger.Whole.Nights = b.roundNights(p.ledger.Whole.Nights)
@@ -56,7 +55,7 @@ func (b *paper) phoned(in period) report.Cell {
 
 // hosts returns how many staff had a guest in their home.
 func (b *paper) hosts(in period) report.Cell {
-	i := slices.IndexFunc(in.ledger.Supply, func(r nights.NightsRow) bool {
+	i := slices.IndexFunc(in.ledger.Supply, func(r nights.Row) bool {
 		return r.Supply == core.SupplyHome.String() && r.Nights > 0
 	})
 	if nights := in.ledger.InStaffHomes(); i < 0 || nights == report.Suppressed() { // hosts are hidden, unknown or zero if their nights are
@@ -91,7 +90,7 @@ func (b *paper) homesSection() report.Section {
 		{core.SupplyHome.String(), "Nights in staff homes"},
 		{core.SupplyTrust.String(), "Nights in trust rooms"},
 		{core.SupplyUniversity.String(), "Nights in university rooms"},
-		{bookings.SupplyNotRecorded, "Nights with no recorded type of room"},
+		{nights.SupplyNotRecorded, "Nights with no recorded type of room"},
 	} {
 		nights, before := now.nightsIn(kind.Key), previous.nightsIn(kind.Key)
 		if i == 0 || nights != report.Int(0) || before != report.Int(0) {

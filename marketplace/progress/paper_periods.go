@@ -119,7 +119,7 @@ func monthsBetween(first, last core.Date) int {
 
 // monthsSinceStart returns how many months before end it takes to cover every night, and at least 1.
 func (p *Progress) monthsSinceStart(ctx context.Context, end core.Date) (int, error) {
-	rows, err := p.src.Nights(ctx, nights.NightsFilter{To: end, By: nights.ByMonth})
+	rows, err := p.src.Nights(ctx, nights.Filter{To: end, By: nights.ByMonth})
 	months := 1
 	for _, row := range rows {
 		months = max(months, monthsBetween(row.Month, end))
@@ -146,13 +146,13 @@ func (p *Progress) readPeriod(ctx context.Context, days core.Range, sinceStart b
 	if err != nil {
 		return out, err
 	}
-	help, err := nights.Read(ctx, p.src, nights.NightsFilter{From: days.From, To: days.To, Follow: true})
-	_, out.help, _ = report.Help{Scope: out.ledger, Counts: help}.Published()
+	help, err := nights.CountHelp(ctx, p.src, nights.Filter{From: days.From, To: days.To, Follow: true})
+	_, out.help, _ = report.Help{Scope: out.ledger, HelpCounts: help}.Published()
 	return out, err
 }
 
 func (p *Progress) readNights(ctx context.Context, days core.Range, sinceStart bool) (out period, err error) {
-	filter := nights.NightsFilter{From: days.From, To: days.To, Follow: true}
+	filter := nights.Filter{From: days.From, To: days.To, Follow: true}
 	ledger := report.Ledger{By: nights.ByGuestOrg, From: days.From, To: days.To, Made: p.Today.Time(), Internal: p.exact}
 	if sinceStart {
 		ledger.From = 0
@@ -369,7 +369,7 @@ func (b *paper) helpTopic() topic {
 		return help
 	}
 	t := tableOf(report.AlignRight, "Help from volunteers", "This period", "Previous period", "Change")
-	for kind := range nights.Kinds {
+	for kind := range nights.HelpKinds {
 		t.Rows = append(t.Rows, append(textCells(kind.Label()), c.withChange(c.now.help[kind], c.previous.help[kind], report.Int)...))
 	}
 	help.sections = withoutRowsOf(report.Int(0), []report.Section{{Heading: "Help given by volunteers", Table: t}})

@@ -9,7 +9,6 @@ import (
 	"time"
 
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/internal/test/pdftest"
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
@@ -83,7 +82,7 @@ func (s *scheme) pages(period progress.PaperPeriod) []string {
 	expect.NoError(s.T, err)
 	var pdf strings.Builder
 	expect.NoError(s.T, report.WritePDF(&pdf, paper))
-	return pdftest.Pages(s.T, pdf.String())
+	return expect.PDFPages(s.T, pdf.String())
 }
 
 var aYear = progress.PaperPeriod{Months: 12}

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/nights"
 	"settle.example/settle/marketplace/report"
 )
 
@@ -112,7 +112,7 @@ func (b *paper) hiddenRisk() risk {
 	if s := b.safety; isSmall(s.now.Stayed) && !b.exact {
 		r.add("There were too few guests"+b.only(s.org)+" to say whether every host was approved.", hostsChecked)
 	}
-	if b.exact && isPositive(b.periods.now.ledger.NightsIn(bookings.SupplyNotRecorded)) {
+	if b.exact && isPositive(b.periods.now.ledger.NightsIn(nights.SupplyNotRecorded)) {
 		r.add("Some imported stays have no known room or host, so Settle cannot say whether their hosts were approved.", hostsChecked)
 	}
 	if b.cover.hasUnknown() {

@@ -169,7 +169,7 @@ func TestTheUsualPaperComparesTheLatestBlockWithTheOneBefore(t *testing.T) {
 
 func TestTheAverageRentIsExplainedOnce(t *testing.T) {
 	basedOn := func(source string) period {
-		whole := nights.NightsRow{Nights: 7, Average: 10000, AveragesFrom: source}
+		whole := nights.Row{Nights: 7, Average: 10000, AveragesFrom: source}
 		return period{ledger: report.Ledger{Whole: whole}, savingNotes: report.SavingNotes(whole, false)}
 	}
 	expect.Len(t, periods{now: basedOn("2026"), previous: basedOn("2026")}.earlierSavingNotes(), 0)

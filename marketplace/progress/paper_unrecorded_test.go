@@ -16,7 +16,7 @@ type partlyRecorded struct {
 	others source
 }
 
-func (s *partlyRecorded) Caveats(ctx context.Context, f nights.NightsFilter) (report.Caveats, error) {
+func (s *partlyRecorded) Caveats(ctx context.Context, f nights.Filter) (report.Caveats, error) {
 	f.By = 0
 	rows, err := s.others.Nights(ctx, f)
 	if len(rows) == 0 {

@@ -11,7 +11,6 @@ import (
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/arrivals/support"
-	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/bookings/cohort"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
@@ -126,31 +125,31 @@ func (*source) BedShortages(context.Context) (cohort.Outlook, error) {
 }
 func (*source) BookedUnchecked(context.Context, core.Range) (bool, error) { return false, nil }
 
-func (*source) Caveats(context.Context, nights.NightsFilter) (report.Caveats, error) {
+func (*source) Caveats(context.Context, nights.Filter) (report.Caveats, error) {
 	return report.Caveats{}, nil
 }
 
-func (s *source) HelpPairings(context.Context, bool) (all []nights.Pairing, _ error) {
+func (s *source) HelpPairings(context.Context, bool) (all []nights.HelpPairing, _ error) {
 	for i, g := range s.guests {
 		if id := (core.ID{byte(i), byte(i >> 8)}); g.pickup.Status == arrivals.StatusDone {
-			all = append(all, nights.Pairing{Kind: core.OfferPickup, Guest: id, Volunteer: id, State: core.PairingDone, FinishedOn: g.lands})
+			all = append(all, nights.HelpPairing{Kind: core.OfferPickup, Guest: id, Volunteer: id, State: core.PairingDone, FinishedOn: g.lands})
 		}
 	}
 	return all, nil
 }
 
-func (s *source) Nights(_ context.Context, f nights.NightsFilter) (rows []nights.NightsRow, _ error) {
+func (s *source) Nights(_ context.Context, f nights.Filter) (rows []nights.Row, _ error) {
 	for _, g := range s.landed(f.From, f.To) {
 		if f.By == 0 || f.By == nights.BySupply {
 			g.org = ""
 		}
 		if f.By == nights.ByMonth {
-			rows = append(rows, nights.NightsRow{Month: g.lands, Nights: g.nights})
+			rows = append(rows, nights.Row{Month: g.lands, Nights: g.nights})
 			continue
 		}
-		i := slices.IndexFunc(rows, func(r nights.NightsRow) bool { return r.GuestOrg == g.org })
+		i := slices.IndexFunc(rows, func(r nights.Row) bool { return r.GuestOrg == g.org })
 		if i < 0 {
-			i, rows = len(rows), append(rows, nights.NightsRow{GuestOrg: g.org, Supply: "home"})
+			i, rows = len(rows), append(rows, nights.Row{GuestOrg: g.org, Supply: "home"})
 		}
 		r := &rows[i]
 		r.Hosts++
@@ -164,10 +163,10 @@ func (s *source) Nights(_ context.Context, f nights.NightsFilter) (rows []nights
 }
 
 func (s *source) FixBlocks(_ context.Context, enough int) ([]core.Date, error) {
-	var stays []bookings.Stay
+	var stays []nights.Stay
 	for i, g := range s.guests {
-		nights := core.Range{From: g.lands, To: g.lands + core.Date(g.nights)}
-		stays = append(stays, bookings.Stay{Paid: nights, Persons: []core.ID{{byte(i), byte(i >> 8)}}})
+		theNights := core.Range{From: g.lands, To: g.lands + core.Date(g.nights)}
+		stays = append(stays, nights.Stay{Paid: theNights, Persons: []core.ID{{byte(i), byte(i >> 8)}}})
 	}
 	return nights.BlockEnds(nil, stays, enough, today), nil
 }

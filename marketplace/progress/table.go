@@ -92,7 +92,7 @@ func monthsBefore(end core.Date, months int) core.Range {
 	return core.Range{From: core.NewDate(end.Time().AddDate(0, -months, 0).Date()), To: end}
 }
 
-func periodWords(r core.Range) string { return nights.Words(r) }
+func periodWords(r core.Range) string { return nights.PeriodWords(r) }
 
 const maxMonths = 36
 

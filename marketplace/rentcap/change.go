@@ -135,7 +135,7 @@ func (p *Proposal) restoreAreas(base *core.Cap, earlier []rooms.CapPolicy) {
 		}
 		for name, area := range version.Areas {
 			now, ok := p.areas[name]
-			wasReset := first && rooms.Frozen(now) && (!rooms.Frozen(area) || area.Effective > now.Effective)
+			wasReset := first && rooms.IsAverageFrozen(now) && (!rooms.IsAverageFrozen(area) || area.Effective > now.Effective)
 			if !ok || wasReset {
 				p.areas[name] = area
 			}

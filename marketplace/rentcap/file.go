@@ -91,7 +91,7 @@ func (p *Proposal) applyFile(c Change) error {
 			p.areas[name], frozen = next, append(frozen, name)
 		default:
 			if isOlder(next, now) {
-				older, inUse = append(older, name), max(inUse, rooms.RentsTo(now))
+				older, inUse = append(older, name), max(inUse, rooms.AverageRentsTo(now))
 			}
 			p.areas[name], used = next, append(used, name)
 		}

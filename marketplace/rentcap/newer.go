@@ -27,9 +27,9 @@ func NewerThan(ref *assets.Reference, versions []core.Cap, today core.Date) Newe
 		names, _ := ref.AreasLocalFirst(slices.Collect(maps.Keys(policy.Areas)))
 		for _, name := range names {
 			limit, area, _ := policy.Limit(name)
-			if builtin, _ := builtinArea(ref, name, day); rooms.Frozen(area) && isOlder(area, builtin) {
+			if builtin, _ := builtinArea(ref, name, day); rooms.IsAverageFrozen(area) && isOlder(area, builtin) {
 				raised := builtin.Average * core.Pence(policy.Percent) / 100
-				return Newer{From: day, Example: Difference{name, limit, raised}, rentsTo: rooms.RentsTo(builtin)}
+				return Newer{From: day, Example: Difference{name, limit, raised}, rentsTo: rooms.AverageRentsTo(builtin)}
 			}
 		}
 	}
@@ -46,7 +46,7 @@ func (n Newer) Words() (title, detail string) {
 
 // isOlder reports whether one average is known to rest on older rents than another.
 func isOlder(a, b core.CapArea) bool {
-	return !rooms.RentsTo(a).IsZero() && rooms.RentsTo(a) < rooms.RentsTo(b)
+	return !rooms.AverageRentsTo(a).IsZero() && rooms.AverageRentsTo(a) < rooms.AverageRentsTo(b)
 }
 
 func yearTo(end core.Date) string { return "the year to " + end.Time().Format("January 2006") }

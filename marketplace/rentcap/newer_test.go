@@ -60,7 +60,7 @@ func TestAnOfficialFileKeepsItsTrueAge(t *testing.T) {
 		p := h.save(rentcap.Change{File: &f})
 		expect.NoError(t, p.CheckSource())
 		h.save(rentcap.Change{Percent: 90})
-		return p.Older, rooms.Basis(&h.versions[0].Cap, "Guildford", 0)
+		return p.Older, rooms.CapBasis(&h.versions[0].Cap, "Guildford", 0)
 	}
 	older, basis := load(rentcap.File{Rates: true, Percentiles: true}, 2024)
 	expect.Contains(t, older, "for Guildford. Those are for the year to September 2025")

@@ -8,6 +8,7 @@ import (
 
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/nights"
 	"settle.example/settle/marketplace/rooms"
 )
 
@@ -24,10 +25,10 @@ const (
 	agreementType = 11 // points
 )
 
-// AgreementWith returns a short lodger's agreement for host and guest to sign. What Settle does not know is a line to fill in.
-func AgreementWith(b *bookings.BookingDetail, r *rooms.RoomDetail, pay Payment, system string, made time.Time) Report {
+// Agreement returns a short lodger's agreement for host and guest to sign. What Settle does not know is a line to fill in.
+func Agreement(b *bookings.BookingDetail, r *rooms.RoomDetail, pay Payment, system string, made time.Time) Report {
 	today := core.DateOf(made)
-	occupier, notice := rooms.Tenure(&r.Room, today)
+	occupier, notice := rooms.TenureNotes(&r.Room, today)
 	signatures := []string{"Host: " + longBlank + "  Date: " + shortBlank}
 	for i := range b.Fold.Adults() {
 		if b.Fold.HasAdult(i + 1) {
@@ -51,7 +52,7 @@ func AgreementWith(b *bookings.BookingDetail, r *rooms.RoomDetail, pay Payment, 
 		Notes: []string{
 			"The host and the guest should each keep a signed copy. " +
 				"This agreement is a basic template for a room in the host’s only or main home. It is not legal advice.",
-			rooms.StaleNote(today),
+			rooms.StaleRuleNote(today),
 		},
 		Sections: []Section{
 			section("The stay", append(ifTenant,
@@ -70,7 +71,7 @@ func AgreementWith(b *bookings.BookingDetail, r *rooms.RoomDetail, pay Payment, 
 }
 
 func datesClause(b *bookings.BookingDetail) string {
-	paid := bookings.Days(&b.Fold).Paid
+	paid := bookings.StayDaysOf(&b.Fold).Paid
 	if !b.Fold.LeftOn.IsZero() {
 		return fmt.Sprintf("The stay started on %s and ended on %s.", paid.From.Long(), paid.To.Long())
 	}
@@ -79,7 +80,7 @@ func datesClause(b *bookings.BookingDetail) string {
 }
 
 func rentClauses(b *bookings.BookingDetail, pay Payment) []string {
-	_, total := bookings.Expected(&b.Fold)
+	_, total := nights.Expected(&b.Fold)
 	all := []string{fmt.Sprintf("The rent is %s. The total for the stay is %s. The rent includes %s.",
 		b.Fold.Rents(), total, cmp.Or(strings.Join(b.Fold.Included.Names(), ", "), longBlank))}
 	if all = append(all, pay.Sentences...); len(pay.Sentences) == 0 {

@@ -27,17 +27,17 @@ func (h Help) WhyWithheld() string {
 // Help is what a report of help given is made of.
 type Help struct {
 	Scope Ledger // the period, grouping and names; its nights are not used
-	nights.Counts
+	nights.HelpCounts
 }
 
 // HelpCells holds a figure for each kind of help.
-type HelpCells [nights.Kinds]Cell
+type HelpCells [nights.HelpKinds]Cell
 
 // Published returns the rows and total as they may be shared, and how many rows have a figure withheld. There is no
 // total across kinds, so each kind is protected as a table of its own.
 func (h Help) Published() (rows []HelpCells, total HelpCells, suppressed int) {
 	rows = make([]HelpCells, len(h.Rows))
-	for kind := range nights.Kinds {
+	for kind := range nights.HelpKinds {
 		counts := make([]Count, len(h.Rows))
 		for i, r := range h.Rows {
 			counts[i] = traceableHelp(r.Of[kind])
@@ -57,7 +57,7 @@ func (h Help) Published() (rows []HelpCells, total HelpCells, suppressed int) {
 }
 
 // traceableHelp treats one volunteer as traceable treats one room.
-func traceableHelp(f nights.Figure) Count {
+func traceableHelp(f nights.HelpFigure) Count {
 	if f.Volunteers < 2 {
 		f.People = min(f.People, 1)
 	}
@@ -65,7 +65,7 @@ func traceableHelp(f nights.Figure) Count {
 }
 
 // cell rounds, unlike nights: most people have one pickup, so a count of pickups is a count of people.
-func (h Help) cell(f nights.Figure, p Published) Cell {
+func (h Help) cell(f nights.HelpFigure, p Published) Cell {
 	if !h.Scope.Internal && p.People.kind == KindSuppressed {
 		return Suppressed()
 	}
@@ -121,7 +121,7 @@ func (h Help) Table() *Table {
 	}
 	t := &Table{Caption: "Help given", Columns: l.columns("Volunteer organisation")}
 	keys := make([]Cell, len(t.Columns))
-	for kind := range nights.Kinds {
+	for kind := range nights.HelpKinds {
 		t.Columns = append(t.Columns, Column{Title: kind.Label(), Align: AlignRight})
 	}
 	rows, total, _ := h.Published()
@@ -130,7 +130,7 @@ func (h Help) Table() *Table {
 		return t
 	}
 	for i, r := range h.Rows {
-		key := nights.NightsRow{
+		key := nights.Row{
 			Month: r.Month, HostOrg: r.HostOrg, GuestOrg: r.GuestOrg, Area: cmp.Or(r.Area, unknown), Group: r.Group,
 		}
 		t.Rows = append(t.Rows, append(l.keys(key), rows[i][:]...))

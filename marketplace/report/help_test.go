@@ -21,14 +21,14 @@ func TestSmallNumbersOfHelpAreHidden(t *testing.T) {
 	} {
 		var h report.Help
 		for _, n := range c.rows {
-			h.Whole.Of[nights.Buddies] = nights.Figure{Given: n[0], People: n[1], Volunteers: n[2]}
+			h.Whole.Of[nights.HelpBuddies] = nights.HelpFigure{Given: n[0], People: n[1], Volunteers: n[2]}
 			h.Rows = append(h.Rows, h.Whole)
 		}
 		h.Rows = h.Rows[:len(h.Rows)-1]
 		rows, total, _ := h.Published()
 		var got []string
 		for _, row := range append(rows, total) {
-			got = append(got, row[nights.Buddies].String())
+			got = append(got, row[nights.HelpBuddies].String())
 		}
 		expect.Equal(t, strings.Join(got, " "), c.want, name)
 		expect.Equal(t, h.Withheld(), c.want == "* *", name)

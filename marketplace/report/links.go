@@ -62,7 +62,7 @@ func linkTo(text string) string {
 	switch host, _, _ := strings.Cut(lower, "/"); {
 	case host == "http:" || host == "https:":
 	case strings.Contains(host, "@"):
-		return email.Link(text, "", "")
+		return email.MailtoLink(text, "", "")
 	case host == "gov.uk" || host == "nhs.uk":
 		text = "https://www." + host + text[len(host):]
 	default:

@@ -16,9 +16,9 @@ import (
 // Ledger is what a report of nights provided is made of: the rows of the ledger as grouped, and the one row for all of
 // them, with its own number of different people.
 type Ledger struct {
-	Rows     []nights.NightsRow
-	Whole    nights.NightsRow
-	By       nights.NightsBy
+	Rows     []nights.Row
+	Whole    nights.Row
+	By       nights.By
 	From, To core.Date // half-open; zero is open
 	System   string
 	Made     time.Time
@@ -31,13 +31,13 @@ type Ledger struct {
 	Caveats           Caveats
 	UnrecordedByMonth map[core.Date]int // only an internal report shows these
 
-	SeveralTrusts bool               // so the report says that it covers them all
-	Supply        []nights.NightsRow // the same nights, grouped only by supply
+	SeveralTrusts bool         // so the report says that it covers them all
+	Supply        []nights.Row // the same nights, grouped only by supply
 }
 
-// NightsRow is a row of the ledger as it may leave the machine.
+// Row is a row of the ledger as it may leave the machine.
 type NightsRow struct {
-	nights.NightsRow
+	nights.Row
 	Published Published
 }
 
@@ -87,7 +87,7 @@ func (l Ledger) showsTotalAlone() bool {
 }
 
 // countOf converts a row to a Count. Successive guests of one room count as different people.
-func countOf(r nights.NightsRow) Count {
+func countOf(r nights.Row) Count {
 	return Count{
 		People: r.People, Nights: r.Nights, SavingPence: int64(r.Saving), RentPence: int64(r.Rent), PlannedPeople: r.PlannedPeople, Planned: r.Planned,
 		savingUnknown: r.SavingUnknown(),
@@ -96,7 +96,7 @@ func countOf(r nights.NightsRow) Count {
 
 // traceable is countOf for publication. Nights in a single room identify its host, so they count as one person's,
 // however many guests there were.
-func traceable(r nights.NightsRow) Count {
+func traceable(r nights.Row) Count {
 	c := countOf(r)
 	if r.Rooms < 2 {
 		c.People = min(c.People, 1)
@@ -179,7 +179,7 @@ func Nights(l Ledger) Report {
 		Column{Title: "Nights slept", Align: AlignRight}, Column{Title: "Nights planned", Align: AlignRight}, Column{Title: "People", Align: AlignRight},
 		Column{Title: "Rent agreed", Align: AlignRight}, Column{Title: "Saved against the area average", Align: AlignRight})}
 	for _, r := range rows {
-		t.Rows = append(t.Rows, append(l.keys(r.NightsRow), figures(r.Published)...))
+		t.Rows = append(t.Rows, append(l.keys(r.Row), figures(r.Published)...))
 	}
 	if len(columns) > 0 {
 		last := make([]Cell, len(columns))
@@ -286,7 +286,7 @@ func figures(p Published) []Cell { return []Cell{p.Nights, p.Planned, p.People, 
 func (l Ledger) columns(hosts string) []Column {
 	out := []Column{}
 	for _, c := range []struct {
-		by    nights.NightsBy
+		by    nights.By
 		title string
 	}{
 		{nights.ByMonth, "Month"},
@@ -303,7 +303,7 @@ func (l Ledger) columns(hosts string) []Column {
 	return out
 }
 
-func (l Ledger) keys(r nights.NightsRow) []Cell {
+func (l Ledger) keys(r nights.Row) []Cell {
 	out := []Cell{}
 	if l.By&nights.ByMonth != 0 {
 		out = append(out, Text(r.Month.Time().Format("January 2006")))

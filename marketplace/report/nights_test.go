@@ -12,15 +12,15 @@ import (
 )
 
 func ledger(internal bool) report.Ledger {
-	month := func(m time.Month, theNights, people int) nights.NightsRow {
-		return nights.NightsRow{
+	month := func(m time.Month, theNights, people int) nights.Row {
+		return nights.Row{
 			Month: core.NewDate(2026, m, 1), Nights: theNights, People: people, Rooms: people, Stays: people, Rent: core.Pence(theNights) * 1500,
 			Average: core.Pence(theNights) * 1868, Saving: core.Pence(theNights) * 368, Planned: 10, PlannedPeople: 9,
 		}
 	}
 	return report.Ledger{
-		Rows: []nights.NightsRow{month(time.September, 120, 12), month(time.October, 31, 3), month(time.November, 140, 11)},
-		Whole: nights.NightsRow{
+		Rows: []nights.Row{month(time.September, 120, 12), month(time.October, 31, 3), month(time.November, 140, 11)},
+		Whole: nights.Row{
 			Nights: 291, People: 21, Rooms: 14, Stays: 26, Rent: 291 * 1500, Average: 291 * 1868, Saving: 291 * 368, Planned: 30, PlannedPeople: 20,
 		},
 		By: nights.ByMonth, From: core.NewDate(2026, time.September, 1), To: core.NewDate(2026, time.December, 1),
@@ -88,7 +88,7 @@ func TestNightsInOneRoomPointToItsHostAndAreWithheld(t *testing.T) {
 
 func TestAnInternalReportCountsPeopleAsPeople(t *testing.T) {
 	l := ledger(true)
-	l.Rows = []nights.NightsRow{{Month: core.NewDate(2026, 3, 1), Nights: 15, People: 3, Rooms: 1, Stays: 3}}
+	l.Rows = []nights.Row{{Month: core.NewDate(2026, 3, 1), Nights: 15, People: 3, Rooms: 1, Stays: 3}}
 	l.Whole = l.Rows[0]
 	rows, total, _ := l.Published()
 	if got := rows[0].Published.People.String() + " " + total.People.String(); got != "3 3" {
@@ -135,9 +135,9 @@ func TestASmallSchemeCanShareItsTotalOfNights(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			l := ledger(false)
 			l.From, l.To = 0, 0
-			l.Whole = nights.NightsRow{Nights: 112, People: 3, Rooms: 2, Rent: 176000, Saving: 900}
+			l.Whole = nights.Row{Nights: 112, People: 3, Rooms: 2, Rent: 176000, Saving: 900}
 			c.change(&l)
-			l.Rows = []nights.NightsRow{l.Whole}
+			l.Rows = []nights.Row{l.Whole}
 			rows, total, _ := l.Published()
 			expect.Equal(t, total.Nights.String(), c.want)
 			expect.Equal(t, total.People.String()+total.Rent.String()+total.Saving.String(), "***")

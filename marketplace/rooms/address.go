@@ -1,7 +1,6 @@
 package rooms
 
 import (
-	"cmp"
 	"slices"
 	"strings"
 
@@ -37,7 +36,7 @@ func (c GiveAddress) Decide(v command.View) ([]core.Draft, error) {
 		if err != nil {
 			return nil, err
 		}
-		change := ChangeRoom{Room: id, Contact: contact, Facts: at(&r.Facts, c.Address)}
+		change := ChangeRoom{Room: id, Contact: contact, Facts: factsAt(&r.Facts, c.Address)}
 		if c.Home.IsZero() {
 			if change.Facts, err = Readdress(b, r, r.Owner, c.Address); err != nil {
 				return nil, err
@@ -121,7 +120,7 @@ func WayIn(v command.View, r *core.Room, guestOrg string) (core.Private, error) 
 	if err != nil {
 		return core.Private{}, err
 	}
-	address, err := Address(v, r)
+	address, err := AddressOf(v, r)
 	if err != nil {
 		return core.Private{}, err
 	}
@@ -157,8 +156,8 @@ func WayIn(v command.View, r *core.Room, guestOrg string) (core.Private, error) 
 	return core.Private{Seal: []core.Seal{{Class: core.ClassB, To: to, Fields: fields}}}, nil
 }
 
-// Address returns the room's address, if this device can read it.
-func Address(v command.View, r *core.Room) (string, error) {
+// AddressOf returns the room's address, if this device can read it.
+func AddressOf(v command.View, r *core.Room) (string, error) {
 	if r.Facts.Home.IsZero() {
 		return "", nil
 	}
@@ -181,7 +180,7 @@ func WayInDraft(v command.View, r *core.Room, b *core.Booking, moved []string) (
 		private.Seal[0].Fields[core.FieldSentTo] = strings.Join(moved, " ")
 	}
 	return core.Draft{
-		Subject: r.ID, Fact: &core.BookingWayIn{Booking: b.ID}, Private: private, DeleteAfter: min(b.Facts.Dates.To+command.BookingKept, core.MaxDate),
+		Subject: r.ID, Fact: &core.BookingWayIn{Booking: b.ID}, Private: private, DeleteAfter: min(b.Facts.Dates.To+core.BookingKept, core.MaxDate),
 	}, err
 }
 
@@ -200,18 +199,4 @@ func SentWithoutAddress(v command.View, b *core.Booking) (bool, error) {
 		}
 	}
 	return true, nil
-}
-
-// HostContact returns how to reach the room's host, given the listing's sealed fields. The listing's details come first,
-// unless they are ones that the host has since replaced or removed in their contact details.
-func HostContact(v command.View, r *core.Room, listed map[core.Field]string) (RoomContact, error) {
-	history, err := members.ContactHistoryOf(v, r.HostPerson())
-	if err != nil {
-		return RoomContact{}, err
-	}
-	own := history.Now
-	err = own.Open(v)
-	return RoomContact{
-		Phone: cmp.Or(history.Current(listed[core.FieldPhone]), own.Phone), Email: cmp.Or(history.Current(listed[core.FieldEmail]), own.Email),
-	}, err
 }

@@ -17,18 +17,18 @@ func BenchmarkFoldRoom(b *testing.B) {
 		var entries []*core.Entry
 		for len(entries) < size {
 			m.AdvanceTo(m.Today() + 2)
-			id := m.Lead.Booked(m.Host, m.RoomInner, m.ArrivalInner, m.Stay(0, 1))
+			id := m.Lead.Booked(m.Host, m.RoomID, m.ArrivalID, m.Stay(0, 1))
 			m.Host.Do(bookings.MarkArrived{Booking: id})
 			m.AdvanceTo(m.Today() + 1)
 			m.Host.Do(bookings.MarkLeft{Booking: id})
 			entries = entries[:0]
 			for _, w := range m.Written() {
-				if w.Entry.Subject == m.RoomInner {
+				if w.Entry.Subject == m.RoomID {
 					entries = append(entries, w.Entry)
 				}
 			}
-			if rooms.StateAt(m.Room(m.RoomInner), m.Instant()) == core.RoomLapsed || rooms.ConfirmedUntil(m.Room(m.RoomInner)) < m.Today()+10 {
-				m.Host.Do(rooms.ReconfirmRoom{Room: m.RoomInner})
+			if rooms.StateAt(m.Room(m.RoomID), m.Instant()) == core.RoomLapsed || rooms.ConfirmedUntil(m.Room(m.RoomID)) < m.Today()+10 {
+				m.Host.Do(rooms.ReconfirmRoom{Room: m.RoomID})
 			}
 		}
 		entries = entries[:size]

@@ -26,7 +26,7 @@ func (c BlockDates) Decide(v command.View) ([]core.Draft, error) {
 	if err := checkRanges(c.Ranges); err != nil {
 		return nil, err
 	}
-	ranges := core.SubtractRanges(core.JoinRanges(c.Ranges), Blocked(r))
+	ranges := core.SubtractRanges(core.JoinRanges(c.Ranges), BlockedNights(r))
 	for _, b := range r.Bookings {
 		if b.Held.Nights() > 0 && core.OverlapsAny(ranges, b.Held) {
 			return nil, core.Errorf(core.NotFree, "A guest has a booking from %s. Choose other dates, or end that booking first.", b.Held).On("dates")
@@ -57,10 +57,10 @@ func (c OpenDates) Decide(v command.View) ([]core.Draft, error) {
 		return nil, err
 	}
 	asked := core.JoinRanges(c.Ranges)
-	ranges := core.SubtractRanges(asked, core.SubtractRanges(asked, Blocked(r)))
-	lost, late := LostIn(v, r, ranges)
+	ranges := core.SubtractRanges(asked, core.SubtractRanges(asked, BlockedNights(r)))
+	lost, late := LostRequestsIn(v, r, ranges)
 	if late.Nights() > 0 {
-		return nil, ErrLate(late)
+		return nil, RefuseLateRequest(late)
 	}
 	drafts := CalendarDrafts(v, r, ranges, true)
 	if KeptBy(r, v.Actor().Device) {
@@ -114,8 +114,8 @@ func CalendarDrafts(v command.View, r *core.Room, ranges []core.Range, open bool
 // KeptBy reports whether the device decides on the room's nights now.
 func KeptBy(r *core.Room, device core.DeviceID) bool { return device == r.Keeper && r.Kept.Begun }
 
-// Blocked returns the nights blocked by the keeper.
-func Blocked(r *core.Room) []core.Range {
+// BlockedNights returns the nights blocked by the keeper.
+func BlockedNights(r *core.Room) []core.Range {
 	blocked := make([]core.Range, len(r.Blocks))
 	for i, b := range r.Blocks {
 		blocked[i] = b.Range

@@ -45,7 +45,7 @@ func TestBlockDates(t *testing.T) {
 		t.Errorf("undone, blocked are %v, want %v", got, want)
 	}
 	_, err := host.Try(undo)
-	fixture.Sentence(t, err, core.Changed, "the calendar has changed since then.")
+	fixture.ExpectError(t, err, core.Changed, "the calendar has changed since then.")
 
 	opening := rooms.OpenDates{Room: id, Ranges: []core.Range{{From: d + 2, To: d + 22}}}
 	receipt = host.Do(opening)
@@ -108,7 +108,7 @@ func TestBlockDatesIsRefused(t *testing.T) {
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			_, err := c.by.Try(rooms.BlockDates{Room: id, Ranges: c.dates})
-			fixture.Sentence(t, err, c.code, c.want)
+			fixture.ExpectError(t, err, c.code, c.want)
 		})
 	}
 	host.Do(rooms.BlockDates{Room: id, Ranges: []core.Range{{From: stay.To, To: stay.To + 3}, {From: stay.From - 2, To: stay.From}}})
@@ -151,13 +151,13 @@ func TestPhotos(t *testing.T) {
 		host.Do(photo(n + 1))
 	}
 	_, err := host.Try(photo(99))
-	fixture.Sentence(t, err, core.Refused, "up to 8 photos")
+	fixture.ExpectError(t, err, core.Refused, "up to 8 photos")
 	remove := rooms.RemovePhoto{Room: id, Photo: core.BlobID{3}}
 	receipt := host.Do(remove)
 	_, err = host.Try(photo(4))
-	fixture.Sentence(t, err, core.Refused, "photo has already been added")
+	fixture.ExpectError(t, err, core.Refused, "photo has already been added")
 	_, err = host.Try(remove)
-	fixture.Sentence(t, err, core.NotFound, "photo is not in the room’s listing")
+	fixture.ExpectError(t, err, core.NotFound, "photo is not in the room’s listing")
 	undo, ok := command.Undo(remove, receipt)
 	if !ok {
 		t.Fatal("removing a photo cannot be undone")
@@ -173,7 +173,7 @@ func TestPhotos(t *testing.T) {
 	}
 	host.Do(rooms.RemovePhoto{Room: id, Photo: core.BlobID{1}})
 	_, err = host.Try(rooms.AddPhoto{Room: id, Photo: core.BlobID{50}})
-	fixture.Sentence(t, err, core.Invalid, "Choose a JPEG or PNG picture.")
+	fixture.ExpectError(t, err, core.Invalid, "Choose a JPEG or PNG picture.")
 	w.CheckRefold(1, 5)
 }
 
@@ -185,14 +185,14 @@ func TestLongBlocks(t *testing.T) {
 	long := []core.Range{{From: d, To: d + 1200}, {From: d + 1200, To: d + 2000}}
 	for name, by := range map[string]*markettest.Device{"at the keeper": m.Host, "elsewhere": laptop} {
 		t.Run(name, func(t *testing.T) {
-			c := rooms.BlockDates{Room: m.RoomInner, Ranges: long}
+			c := rooms.BlockDates{Room: m.RoomID, Ranges: long}
 			receipt := by.Do(c)
-			if got, want := ranges(m.Room(m.RoomInner)), []core.Range{{From: d, To: d + 2000}}; !slices.Equal(got, want) {
+			if got, want := ranges(m.Room(m.RoomID)), []core.Range{{From: d, To: d + 2000}}; !slices.Equal(got, want) {
 				t.Errorf("blocked are %v, want %v", got, want)
 			}
 			undo, _ := command.Undo(c, receipt)
 			by.Do(undo)
-			r := m.Room(m.RoomInner)
+			r := m.Room(m.RoomID)
 			expect.Len(t, r.Blocks, 0)
 			expect.Len(t, r.Asks, 0)
 		})

@@ -6,7 +6,6 @@ import (
 
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/members"
 )
 
 // PricedServices is the part of [core.Included] that [core.Services] has sums for.
@@ -18,8 +17,8 @@ func PublishedServices(on core.Date) core.Services {
 	return core.Services{Bills: sum("services_bills"), Breakfast: sum("services_breakfast"), Meals: sum("services_meals")}
 }
 
-// Note says how rents that include services are compared.
-func Note(s core.Services, today core.Date) string {
+// ServicesNote says how rents that include services are compared.
+func ServicesNote(s core.Services, today core.Date) string {
 	bare := RuleText(today, "average_bare")
 	if s == (core.Services{}) {
 		return bare + " The cap does not include an amount for bills or meals yet. " +
@@ -62,7 +61,7 @@ func CheckRent(s *core.System, week core.Pence, f *core.RoomFacts, on core.Date)
 	if err != nil {
 		return core.Ref{}, err
 	}
-	if err := checkRoom(policy, week, f); err != nil {
+	if err := checkRoomRent(policy, week, f); err != nil {
 		return core.Ref{}, err
 	}
 	if week > plain {
@@ -75,8 +74,8 @@ func CheckRent(s *core.System, week core.Pence, f *core.RoomFacts, on core.Date)
 const HomesOnlyAdvice = "A coordinator can allow higher rents for university and trust rooms by selecting “Cap homes only” " +
 	"on the Rent cap page (settlectl cap set --homes-only)."
 
-// checkRoom refuses a rent that the policy forbids, and says who can change that.
-func checkRoom(c *core.Cap, week core.Pence, f *core.RoomFacts) error {
+// checkRoomRent refuses a rent that the policy forbids, and says who can change that.
+func checkRoomRent(c *core.Cap, week core.Pence, f *core.RoomFacts) error {
 	if !c.Forbids(week, f) {
 		return nil
 	}
@@ -84,11 +83,11 @@ func checkRoom(c *core.Cap, week core.Pence, f *core.RoomFacts) error {
 	if f.OfOrganisation() {
 		advice = HomesOnlyAdvice
 	}
-	return core.Errorf(core.OverCap, "%s %s", core.Sentence(Check(c, week, f.Area, f.Included)), advice).On("rent")
+	return core.Errorf(core.OverCap, "%s %s", core.Sentence(checkUnderCap(c, week, f.Area, f.Included)), advice).On("rent")
 }
 
-// Check refuses a rent over the cap: it says what the cap is, where it comes from and which rent would pass.
-func Check(c *core.Cap, week core.Pence, area string, in core.Included) error {
+// checkUnderCap refuses a rent over the cap: it says what the cap is, where it comes from and which rent would pass.
+func checkUnderCap(c *core.Cap, week core.Pence, area string, in core.Included) error {
 	limit, _ := c.LimitWith(area, in)
 	if week <= limit {
 		return nil
@@ -98,7 +97,7 @@ func Check(c *core.Cap, week core.Pence, area string, in core.Included) error {
 		hint = " If the rent includes bills, say so in the listing. The cap will then be " + withBills.String() + "."
 	}
 	return core.Errorf(core.OverCap, "%s is over the rent cap for %s. The cap is %s, which is %s. Enter a rent of %s or less.%s",
-		week.Week(), area, limit.Week(), Basis(c, area, in), limit, hint).On("rent")
+		week.Week(), area, limit.Week(), CapBasis(c, area, in), limit, hint).On("rent")
 }
 
 // SetCap sets the cap policy from a date on, as a percentage of each area's estimated average rent. Agreed bookings
@@ -128,7 +127,7 @@ func (c SetCap) Decide(v command.View) ([]core.Draft, error) {
 	if c.From < today && len(sys.Caps) > 0 {
 		return nil, core.Errorf(core.Refused, "The start date (%s) is in the past. Choose %s or later.", c.From.Long(), today.Long()).On("from")
 	}
-	source, err := command.Needed("source of the figures", c.Source, core.MaxProse)
+	source, err := command.TidyRequired("source of the figures", c.Source, core.MaxProse)
 	if err != nil {
 		return nil, err
 	}
@@ -151,7 +150,7 @@ func (c SetCap) checkAreas() error {
 	for _, a := range c.Areas {
 		switch {
 		case a.Area == "" || len(a.Area) > core.MaxAreaName:
-			return core.Errorf(core.Invalid, "The name of a rental area must be between 1 and %d characters. Check the name %q.", core.MaxAreaName, core.Clip(a.Area)).On("areas")
+			return core.Errorf(core.Invalid, "The name of a rental area must be between 1 and %d characters. Check the name %q.", core.MaxAreaName, core.Excerpt(a.Area)).On("areas")
 		case seen[a.Area]:
 			return core.Errorf(core.Invalid, "The rental area %s is listed twice. Remove the duplicate.", a.Area).On("areas")
 		case a.Average <= 0 || a.Average > core.MaxWeek:
@@ -191,59 +190,4 @@ type CapPreview struct {
 type AreaCount struct {
 	Area  string
 	Rooms int
-}
-
-// Founding is what a system is founded with. Keys and the nonce come from whoever makes them; the rest from a person
-// and from reference data.
-type Founding struct {
-	System    string     // the system's name
-	Person    string     // the founder's name
-	Org       string     // ODS code of the founder's organisation
-	Roles     core.Roles // the founder always becomes registrar and coordinator too, because a system needs both
-	Rehearsal bool
-
-	Device    core.DeviceID
-	Nonce     [16]byte
-	Roots     [][32]byte
-	Recipient [32]byte
-
-	Orgs []members.RecordOrganisation
-	Cap  SetCap // no policy without areas
-}
-
-// Check validates the user's input for founding a system.
-func (f Founding) Check() error {
-	if _, err := command.Needed("name of the system", f.System, core.MaxName); err != nil {
-		return err
-	}
-	if _, err := command.Needed("name", f.Person, core.MaxName); err != nil {
-		return err
-	}
-	if !core.ValidOrgCode(f.Org) {
-		return members.BadOrgCode(f.Org)
-	}
-	if !slices.ContainsFunc(f.Orgs, func(o members.RecordOrganisation) bool { return o.Code == f.Org }) {
-		return core.Errorf(core.Invalid, "There is no organisation with the code %s in the list. Choose one of the %d organisations listed.", core.Clip(f.Org), len(f.Orgs)).On("org")
-	}
-	return nil
-}
-
-// FoundingDrafts returns the first entries of a system: the founding fact, whose text names the system (FieldTitle) and
-// the founder (FieldName), the organisations and the first cap policy. Rings need keys: the store adds them.
-func FoundingDrafts(f Founding) []core.Draft {
-	system := core.SubjectOf(core.Ref{Device: f.Device, Seq: 1})
-	drafts := []core.Draft{{
-		Fact: &core.SystemFounded{
-			Nonce: f.Nonce, Rehearsal: f.Rehearsal, Roots: f.Roots, Org: f.Org,
-			Roles: f.Roles | core.RoleRegistrar | core.RoleCoordinator, Recipient: f.Recipient,
-		},
-		Private: core.Private{Text: map[core.Field]string{core.FieldTitle: f.System, core.FieldName: f.Person}},
-	}}
-	for _, o := range f.Orgs {
-		drafts = append(drafts, o.Draft(system))
-	}
-	if len(f.Cap.Areas) > 0 {
-		drafts = append(drafts, f.Cap.drafts(system, core.Ref{Device: f.Device, Seq: uint64(len(drafts)) + 1})...)
-	}
-	return drafts
 }

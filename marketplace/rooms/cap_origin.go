@@ -11,8 +11,8 @@ import (
 	"settle.example/settle/marketplace/core"
 )
 
-// Frozen reports whether the average rests on the allowance that was set in 2024, or on an earlier one.
-func Frozen(a core.CapArea) bool {
+// IsAverageFrozen reports whether the average rests on the allowance that was set in 2024, or on an earlier one.
+func IsAverageFrozen(a core.CapArea) bool {
 	return fromAllowance(a) && a.Effective <= core.DateOf(command.RuleOn("average_age", core.MaxDate).Checked)
 }
 
@@ -21,26 +21,26 @@ func fromAllowance(a core.CapArea) bool {
 	return a.Base > 0 && !a.Effective.IsZero() && (month != time.September || day != 30)
 }
 
-// RentsTo returns the latest date of the rents behind the average, or zero if that is not known.
-func RentsTo(a core.CapArea) core.Date {
+// AverageRentsTo returns the latest date of the rents behind the average, or zero if that is not known.
+func AverageRentsTo(a core.CapArea) core.Date {
 	if !fromAllowance(a) {
 		return a.Effective
 	}
 	set := a.Effective
-	if Frozen(a) {
+	if IsAverageFrozen(a) {
 		set = min(set, core.DateOf(command.RuleOn("average_age", core.MaxDate).From))
 	}
 	return core.NewDate(set.Time().Year()-1, time.September, 30)
 }
 
-// Origin names the figures behind the average with their true age; empty for an average that was entered.
-func Origin(a core.CapArea) string {
+// AverageOrigin names the figures behind the average with their true age; empty for an average that was entered.
+func AverageOrigin(a core.CapArea) string {
 	period := "an unknown year"
 	if !a.Effective.IsZero() {
 		period = "the year to " + a.Effective.Time().Format("January 2006")
 	}
 	switch frozen := command.RuleOn("average_age", core.MaxDate); {
-	case Frozen(a) && a.Effective >= core.DateOf(frozen.From):
+	case IsAverageFrozen(a) && a.Effective >= core.DateOf(frozen.From):
 		return frozen.Value
 	case fromAllowance(a):
 		return "Local Housing Allowance of " + a.Effective.Long()
@@ -54,10 +54,10 @@ func Origin(a core.CapArea) string {
 	return ""
 }
 
-// Basis explains an area's cap: "90% of an estimated average rent of £154.07 (…)".
-func Basis(c *core.Cap, area string, in core.Included) string {
+// CapBasis explains an area's cap: "90% of an estimated average rent of £154.07 (…)".
+func CapBasis(c *core.Cap, area string, in core.Included) string {
 	a := c.Areas[area]
-	source := cmp.Or(Origin(a), "entered by your coordinator for the rent cap from "+c.From.Long())
+	source := cmp.Or(AverageOrigin(a), "entered by your coordinator for the rent cap from "+c.From.Long())
 	if a.Sample > 0 && (a.Base == 0 || fromAllowance(a)) { // otherwise it only counts the rents behind the factor
 		source += ", based on " + core.Count(a.Sample, "rent")
 	}
@@ -68,31 +68,31 @@ func Basis(c *core.Cap, area string, in core.Included) string {
 		source += ", with nothing added for " + with + " until a coordinator saves the cap again"
 	}
 	average := "an estimated average rent"
-	if Origin(a) == "" || a.Measured() {
+	if AverageOrigin(a) == "" || a.Measured() {
 		average = "an average rent"
 	}
 	return fmt.Sprintf("%d%% of %s of %s (%s)", c.Percent, average, a.Average+sum, source)
 }
 
-// Age says how old the figures behind the averages are; empty where all were entered.
-func Age(c *core.Cap, today core.Date) string {
+// AveragesAge says how old the figures behind the averages are; empty where all were entered.
+func AveragesAge(c *core.Cap, today core.Date) string {
 	var origins []string
 	stale := ""
 	for _, a := range c.Areas {
-		origins = append(origins, Origin(a))
-		if Frozen(a) {
-			stale = StaleNote(today, "average_age")
+		origins = append(origins, AverageOrigin(a))
+		if IsAverageFrozen(a) {
+			stale = StaleRuleNote(today, "average_age")
 		}
 	}
-	all := JoinOrigins(origins)
+	all := JoinAverageOrigins(origins)
 	if all == "" {
 		return ""
 	}
 	return strings.TrimSpace("Source of the averages: " + all + ". Rents today are likely to be higher. " + stale)
 }
 
-// JoinOrigins names each origin once.
-func JoinOrigins(origins []string) string {
+// JoinAverageOrigins names each origin once.
+func JoinAverageOrigins(origins []string) string {
 	origins = slices.DeleteFunc(origins, func(origin string) bool { return origin == "" })
 	slices.Sort(origins)
 	return strings.Join(slices.Compact(origins), "; ")

@@ -16,10 +16,10 @@ func withServices(m *fixture.Market) {
 
 func TestTheCapComparesLikeWithLike(t *testing.T) {
 	m := fixture.NewMarket(t)
-	_, err := m.Host.Try(rooms.PriceRoom{Room: m.RoomInner, Week: 130_00})
-	fixture.Sentence(t, err, core.OverCap, "nothing added for bills until a coordinator saves the cap again")
+	_, err := m.Host.Try(rooms.PriceRoom{Room: m.RoomID, Week: 130_00})
+	fixture.ExpectError(t, err, core.OverCap, "nothing added for bills until a coordinator saves the cap again")
 	withServices(m)
-	facts := m.Room(m.RoomInner).Facts
+	facts := m.Room(m.RoomID).Facts
 	for _, c := range []struct {
 		includes string
 		limit    core.Pence
@@ -27,26 +27,26 @@ func TestTheCapComparesLikeWithLike(t *testing.T) {
 		if facts.Included, err = rooms.ParseIncluded(c.includes); err != nil {
 			t.Fatal(err)
 		}
-		_, err := m.Host.Try(rooms.ChangeRoom{Room: m.RoomInner, Facts: facts, Week: c.limit + 1})
-		fixture.Sentence(t, err, core.OverCap, "Enter a rent of "+c.limit.String())
-		m.Host.Do(rooms.ChangeRoom{Room: m.RoomInner, Facts: facts, Week: c.limit})
-		if r := m.Room(m.RoomInner); r.Week != c.limit || r.Reprice(m.System(), m.Today()) {
+		_, err := m.Host.Try(rooms.ChangeRoom{Room: m.RoomID, Facts: facts, Week: c.limit + 1})
+		fixture.ExpectError(t, err, core.OverCap, "Enter a rent of "+c.limit.String())
+		m.Host.Do(rooms.ChangeRoom{Room: m.RoomID, Facts: facts, Week: c.limit})
+		if r := m.Room(m.RoomID); r.Week != c.limit || r.Reprice(m.System(), m.Today()) {
 			t.Errorf("with %s the room stands at %s", c.includes, r.Week)
 		}
 	}
 	facts.Included = 0
-	_, err = m.Host.Try(rooms.ChangeRoom{Room: m.RoomInner, Facts: facts})
-	fixture.Sentence(t, err, core.OverCap, "Enter a rent of £117.71")
+	_, err = m.Host.Try(rooms.ChangeRoom{Room: m.RoomID, Facts: facts})
+	fixture.ExpectError(t, err, core.OverCap, "Enter a rent of £117.71")
 }
 
 func TestARentWithBillsMovesToACheaperArea(t *testing.T) {
 	m := fixture.NewMarket(t)
 	withServices(m)
-	m.Host.Do(rooms.PriceRoom{Room: m.RoomInner, Week: 117_00})
-	facts := m.Room(m.RoomInner).Facts
+	m.Host.Do(rooms.PriceRoom{Room: m.RoomID, Week: 117_00})
+	facts := m.Room(m.RoomID).Facts
 	facts.Area = "Crawley and Reigate" // £109.82 without bills
-	m.Host.Do(rooms.ChangeRoom{Room: m.RoomInner, Facts: facts})
-	if r := m.Room(m.RoomInner); r.Facts.Area != facts.Area || r.Week != 117_00 {
+	m.Host.Do(rooms.ChangeRoom{Room: m.RoomID, Facts: facts})
+	if r := m.Room(m.RoomID); r.Facts.Area != facts.Area || r.Week != 117_00 {
 		t.Errorf("in %s at %s", r.Facts.Area, r.Week)
 	}
 }
@@ -55,10 +55,10 @@ func TestSavingsCountWhatTheRentIncludedWhenItWasAskedFor(t *testing.T) {
 	m := fixture.NewMarket(t)
 	m.Booked()
 	withServices(m)
-	facts := m.Room(m.RoomInner).Facts
+	facts := m.Room(m.RoomID).Facts
 	facts.Included = 0
-	m.Host.Do(rooms.ChangeRoom{Room: m.RoomInner, Facts: facts})
-	if got := markettest.StaysOf(m.System(), m.Room(m.RoomInner), m.Today())[0].AvgWeek; got != 130_79+25_20 {
+	m.Host.Do(rooms.ChangeRoom{Room: m.RoomID, Facts: facts})
+	if got := markettest.StaysOf(m.System(), m.Room(m.RoomID), m.Today())[0].AvgWeek; got != 130_79+25_20 {
 		t.Errorf("compared with %s", got)
 	}
 }

@@ -8,48 +8,48 @@ import (
 )
 
 const (
-	// NotChecked stands wherever an answer would.
-	NotChecked = "Travel time not checked"
-	// CommuteBasis explains a list of distances.
-	CommuteBasis = "Distances are straight lines, usually from the middle of the room’s postcode district. " +
+	// CommuteNotChecked stands wherever an answer would.
+	CommuteNotChecked = "Travel time not checked"
+	// DistanceBasis explains a list of distances.
+	DistanceBasis = "Distances are straight lines, usually from the middle of the room’s postcode district. " +
 		"The room itself may be several miles from there."
 )
 
-// Way is a way of travelling.
-type Way struct{ Code, Label, phrase string }
+// TravelMode is a way of travelling.
+type TravelMode struct{ Code, Label, phrase string }
 
-// Ways are the choices, in the order in which they are offered.
-var Ways = []Way{
-	{Walk, "Walk", " on foot"},
-	{Cycle, "Cycle", " by bike"},
-	{Bus, "Bus", " by bus"},
-	{Train, "Train or tram", " by train or tram"},
-	{Shuttle, "Staff shuttle", " by staff shuttle"},
-	{Unstated, "Another way, or a mixture", ""},
-	{NoWay, "It is only possible by car or taxi", ""},
+// TravelModes are the choices, in the order in which they are offered.
+var TravelModes = []TravelMode{
+	{TravelWalk, "Walk", " on foot"},
+	{TravelCycle, "Cycle", " by bike"},
+	{TravelBus, "Bus", " by bus"},
+	{TravelTrain, "Train or tram", " by train or tram"},
+	{TravelShuttle, "Staff shuttle", " by staff shuttle"},
+	{TravelUnstated, "Another way, or a mixture", ""},
+	{TravelNone, "It is only possible by car or taxi", ""},
 }
 
-// WayOf returns the way with a code, or zero.
-func WayOf(code string) Way {
-	if i := slices.IndexFunc(Ways, func(w Way) bool { return w.Code == code }); i >= 0 {
-		return Ways[i]
+// TravelModeOf returns the way with a code, or zero.
+func TravelModeOf(code string) TravelMode {
+	if i := slices.IndexFunc(TravelModes, func(w TravelMode) bool { return w.Code == code }); i >= 0 {
+		return TravelModes[i]
 	}
-	return Way{}
+	return TravelMode{}
 }
 
 // Label is the answer in a few words: "25 minutes by bus".
-func (a Answer) Label() string {
+func (a CommuteAnswer) Label() string {
 	switch a.By {
 	case "":
-		return NotChecked
-	case NoWay:
+		return CommuteNotChecked
+	case TravelNone:
 		return "Car or taxi only"
 	}
-	return fmt.Sprintf("%d minutes%s", a.Minutes, WayOf(a.By).phrase)
+	return fmt.Sprintf("%d minutes%s", a.Minutes, TravelModeOf(a.By).phrase)
 }
 
 // Away is a distance in a few words, with what it is measured to: "About 3 miles to the middle of GU2".
-func (o CommuteOrigin) Away(km float64) string {
+func (o TripOrigin) Away(km float64) string {
 	if o.isDistrict() {
 		return "About " + measure.Miles(km) + " to the middle of " + o.Outcode
 	}
@@ -69,10 +69,10 @@ func (t Trip) Distance() string {
 func (t Trip) Sentence() string {
 	switch {
 	case t.To == "":
-		return NotChecked + "."
+		return CommuteNotChecked + "."
 	case t.By == "":
-		return NotChecked + ". " + t.Distance()
-	case t.By == NoWay:
+		return CommuteNotChecked + ". " + t.Distance()
+	case t.By == TravelNone:
 		return "The listing says that a car or taxi is needed to reach " + t.To + " for 7am on some or all days."
 	}
 	return "The listing says that it takes about " + t.Label() + " to reach " + t.To + " for 7am, including on Sundays."
@@ -81,7 +81,7 @@ func (t Trip) Sentence() string {
 // Warning is what a lead must know about the trip. It is usually empty.
 func (t Trip) Warning() string {
 	switch {
-	case t.By == NoWay:
+	case t.By == TravelNone:
 		return t.Sentence() + " Check how the guest would get to work."
 	case t.IsLong():
 		return "Travel to " + t.To + " takes over an hour (" + t.Label() + "). Check that the guest can manage this."

@@ -2,5 +2,5 @@
 // decides which computer keeps each calendar.
 //
 // Start with [ListRoom], [BlockDates] and [HandKeeper]. [Findings] names what can count against a room for some guests.
-// Setting up a system ([Founding]) is here too, because it includes the first cap.
+// Setting up a system ([SystemFounding]) is here too, because it includes the first cap.
 package rooms

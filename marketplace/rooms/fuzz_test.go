@@ -104,10 +104,10 @@ var roomFacts = []core.Fact{
 func FuzzFoldRoom(f *testing.F) {
 	m := fixture.NewMarket(f)
 	m.Booked()
-	m.Lead.Request(m.RoomInner, m.ArrivalInner, m.Stay(100, 10))
+	m.Lead.Request(m.RoomID, m.ArrivalID, m.Stay(100, 10))
 	var real []*core.Entry
 	for _, w := range m.Written() {
-		if w.Entry.Subject == m.RoomInner {
+		if w.Entry.Subject == m.RoomID {
 			real = append(real, w.Entry)
 		}
 	}
@@ -116,7 +116,7 @@ func FuzzFoldRoom(f *testing.F) {
 		f.Add([]byte{byte(kind), 0, 1, 1, 120, 125, 1, 1, 1, 1, 1, 1, 1, 1, byte(kind + 1), 2, 1, 1, 1, 100, 110})
 	}
 	f.Fuzz(func(t *testing.T, data []byte) {
-		in := &feed{data: data, ids: []core.ID{{}, m.RoomInner, m.ArrivalInner, m.Host.Person, m.Lead.Person}, refs: []core.Ref{{}}}
+		in := &feed{data: data, ids: []core.ID{{}, m.RoomID, m.ArrivalID, m.Host.Person, m.Lead.Person}, refs: []core.Ref{{}}}
 		for _, d := range m.Devices {
 			in.devices = append(in.devices, d.ID)
 		}
@@ -126,7 +126,7 @@ func FuzzFoldRoom(f *testing.F) {
 			in.ids, in.refs = append(in.ids, core.SubjectOf(e.Ref)), append(in.refs, e.Ref)
 		}
 		for seq := uint64(1000); len(in.data) > 0 && len(entries) < 60; seq++ {
-			e := &core.Entry{Subject: m.RoomInner, Clock: last.Clock + core.Clock(in.number())<<26}
+			e := &core.Entry{Subject: m.RoomID, Clock: last.Clock + core.Clock(in.number())<<26}
 			e.Ref = core.Ref{Device: m.Devices[int(in.byte())%len(m.Devices)].ID, Seq: seq}
 			if kind := int(in.byte()) % (len(roomFacts) + 1); kind < len(roomFacts) {
 				e.Fact = reflect.New(reflect.TypeOf(roomFacts[kind]).Elem()).Interface().(core.Fact)
@@ -162,7 +162,7 @@ func FuzzFoldRoom(f *testing.F) {
 		}
 		stays := markettest.StaysOf(m.System(), r, m.Today())
 		fixture.HostYears(stays, 0, m.Today())
-		markettest.GroupNights(stays, nights.NightsFilter{By: nights.ByMonth | nights.ByGroup}, m.System())
+		markettest.GroupNights(stays, nights.Filter{By: nights.ByMonth | nights.ByGroup}, m.System())
 	})
 }
 

@@ -43,17 +43,17 @@ func (c AddHome) Decide(v command.View) ([]core.Draft, error) {
 		c.Allowance = core.AllowanceFull
 	}
 	facts := core.HomeAdded{Host: c.Host, Org: c.Org, LodgerLimit: c.LodgerLimit, Allowance: c.Allowance}
-	if err := check(v, &facts); err != nil {
+	if err := checkHomeFacts(v, &facts); err != nil {
 		return nil, err
 	}
 	if !facts.MayBeWrittenBy(v.System(), actor, core.DateOf(v.Now())) {
 		return nil, core.Errorf(core.NotAllowed, "You can only add your own home. Ask a lead at %s to add someone else’s.", command.OrgLabel(c.Org))
 	}
-	address, err := command.Needed("address", c.Address, core.MaxLine)
+	address, err := command.TidyRequired("address", c.Address, core.MaxLine)
 	if err != nil {
 		return nil, err
 	}
-	private, err := sealed(v, &facts, address, core.SwitchKept)
+	private, err := sealHome(v, &facts, address, core.SwitchKept)
 	return append([]core.Draft{{Fact: &facts, Private: private}}, OwnerDrafts(core.SubjectOf(v.Next(0)), c.For)...), err
 }
 
@@ -92,7 +92,7 @@ func (c ChangeHome) decide(v command.View, toLeads core.Switch) ([]core.Draft, e
 	if next.Host.IsZero() && !next.MayBeWrittenBy(v.System(), v.Actor(), core.DateOf(v.Now())) {
 		next.Host = v.Actor().Person
 	}
-	if err := check(v, &next); err != nil {
+	if err := checkHomeFacts(v, &next); err != nil {
 		return nil, err
 	}
 	address, err := command.Tidy("address", c.Address, core.MaxLine)
@@ -109,7 +109,7 @@ func (c ChangeHome) decide(v command.View, toLeads core.Switch) ([]core.Draft, e
 				"Enter the address again to save your change.").On("address")
 		}
 	}
-	drafts, err := changeTo(v, h, next, address, toLeads)
+	drafts, err := homeChangeDrafts(v, h, next, address, toLeads)
 	if err != nil {
 		return nil, err
 	}
@@ -119,8 +119,8 @@ func (c ChangeHome) decide(v command.View, toLeads core.Switch) ([]core.Draft, e
 	return b.Drafts, err
 }
 
-// changeTo drafts a change of the home. toLeads is as for sealed.
-func changeTo(v command.View, h *core.Home, next core.HomeAdded, address string, toLeads core.Switch) ([]core.Draft, error) {
+// homeChangeDrafts drafts a change of the home. toLeads is as for sealed.
+func homeChangeDrafts(v command.View, h *core.Home, next core.HomeAdded, address string, toLeads core.Switch) ([]core.Draft, error) {
 	fact := core.HomeChanged(next)
 	edited := &core.RecordEdited{Of: h.ID, Facts: core.ChangedFacts(&h.Facts, &next), Asked: true}
 	if err := core.HomeShape.Describe(edited, h.Last, h.Merged.Value(), v.Opened, map[core.Field]string{core.FieldAddress: address}); err != nil {
@@ -136,7 +136,7 @@ func changeTo(v command.View, h *core.Home, next core.HomeAdded, address string,
 	if managed { // only the leads' computers can send the address to that room's guests
 		toLeads = core.SwitchOn
 	}
-	private, err := sealed(v, &next, address, toLeads)
+	private, err := sealHome(v, &next, address, toLeads)
 	return []core.Draft{{Subject: h.ID, Fact: &fact, Private: private}, {Fact: edited}}, err
 }
 
@@ -164,7 +164,7 @@ func HomeDue(v command.View, r *core.Room) ([]core.Draft, error) {
 	if r.Owner.IsZero() || r.Owner != r.Facts.Host || !v.System().ActsFor(v.Actor(), r.Facts.HostOrg, core.DateOf(v.Now())) {
 		return nil, nil
 	}
-	address, err := Address(v, r)
+	address, err := AddressOf(v, r)
 	if address == "" {
 		return nil, err
 	}
@@ -185,7 +185,7 @@ func HomeDue(v command.View, r *core.Room) ([]core.Draft, error) {
 	if err != nil {
 		return nil, err
 	}
-	return changeTo(v, h, next, address, members.SwitchTo(choices.SharesAddress))
+	return homeChangeDrafts(v, h, next, address, members.SwitchTo(choices.SharesAddress))
 }
 
 // managedFor reports whether leads manage the home for a person.
@@ -193,9 +193,9 @@ func managedFor(h *core.Home, person core.ID) bool {
 	return !person.IsZero() && h.Facts.Host.IsZero() && h.Owner == person
 }
 
-// check validates the user's input.
-func check(v command.View, f *core.HomeAdded) error {
-	if err := command.KnownOrg(v.System(), f.Org); err != nil {
+// checkHomeFacts validates the user's input.
+func checkHomeFacts(v command.View, f *core.HomeAdded) error {
+	if err := command.CheckOrg(v.System(), f.Org); err != nil {
 		return err
 	}
 	if !f.Host.IsZero() && v.System().Persons[f.Host] == nil {
@@ -210,9 +210,9 @@ func check(v command.View, f *core.HomeAdded) error {
 	return nil
 }
 
-// sealed seals the address to the home's host or, without one, to the organisation's leads. A host may choose to
+// sealHome seals the address to the home's host or, without one, to the organisation's leads. A host may choose to
 // share it with their leads; toLeads is that choice if it is being made now.
-func sealed(v command.View, f *core.HomeAdded, address string, toLeads core.Switch) (core.Private, error) {
+func sealHome(v command.View, f *core.HomeAdded, address string, toLeads core.Switch) (core.Private, error) {
 	to := []core.Audience{{Ring: core.RingPerson, Person: f.Host}, {Ring: core.RingRecovery, Org: f.Org}}
 	if f.Host.IsZero() {
 		to[0] = core.Audience{Ring: core.RingLeads, Org: f.Org}

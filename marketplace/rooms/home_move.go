@@ -18,7 +18,7 @@ func followAddress(b *command.BatchView, h *core.Home, address string) error {
 		return err
 	}
 	was := opened[core.FieldAddress]
-	rooms, err := b.RoomsToFollow(h, host)
+	rooms, err := roomsToFollow(b, h, host)
 	if err != nil {
 		return err
 	}
@@ -34,7 +34,7 @@ func followAddress(b *command.BatchView, h *core.Home, address string) error {
 	if !host.IsZero() && (unchecked || moved) {
 		b.Take([]core.Draft{{Fact: &core.HomeMoved{Home: h.ID}}})
 	}
-	correctsDistrict := Outcode(was) != Outcode(address)
+	correctsDistrict := OutcodeIn(was) != OutcodeIn(address)
 	for _, r := range rooms {
 		if !moved && (!correctsDistrict || !leavesDistrict(r, address)) {
 			continue
@@ -42,7 +42,7 @@ func followAddress(b *command.BatchView, h *core.Home, address string) error {
 		if err := claimToMove(b, r); err != nil {
 			return err
 		}
-		if err := b.Decide(ChangeRoom{Room: r.ID, Facts: at(&r.Facts, address), homeMoved: moved}); err != nil {
+		if err := b.Decide(ChangeRoom{Room: r.ID, Facts: factsAt(&r.Facts, address), homeMoved: moved}); err != nil {
 			return err
 		}
 	}
@@ -67,7 +67,7 @@ func (c RecordMove) Decide(v command.View) ([]core.Draft, error) {
 	}
 	b := command.NewBatchView(v)
 	b.Take([]core.Draft{{Fact: &core.HomeMoved{Home: h.ID}}})
-	rooms, err := b.RoomsToFollow(h, r.HostPerson())
+	rooms, err := roomsToFollow(b, h, r.HostPerson())
 	for _, r := range rooms {
 		if err == nil && r.MayChange(v.System(), v.Actor(), core.DateOf(v.Now())) {
 			err = b.Decide(ChangeRoom{Room: r.ID, Facts: r.Facts.Clone(), homeMoved: true})
@@ -93,11 +93,11 @@ func (c ChangeRoom) LeavesHouse(v command.View, r *core.Room) (bool, error) {
 	if c.homeMoved || c.UndoesMove || c.Facts.Home == r.Facts.Home || r.Facts.Home.IsZero() || r.Facts.OfOrganisation() {
 		return c.homeMoved, nil
 	}
-	was, err := Address(v, r)
+	was, err := AddressOf(v, r)
 	if err != nil {
 		return false, err
 	}
-	is, err := Address(v, (&core.Room{Facts: c.Facts}))
+	is, err := AddressOf(v, (&core.Room{Facts: c.Facts}))
 	if is == "" {
 		return false, err
 	}
@@ -107,7 +107,7 @@ func (c ChangeRoom) LeavesHouse(v command.View, r *core.Room) (bool, error) {
 // relocate makes a change that moves a room. Another house has none of the old one's safety checks, permission, journeys or way
 // in, so its listing is paused until the checks are entered.
 func (c ChangeRoom) relocate(v command.View, r *core.Room, standing map[core.Field]string) ([]core.Draft, error) {
-	old, err := SafetyAnswers(v, r)
+	old, err := ReadSafety(v, r)
 	if err != nil {
 		return nil, err
 	}
@@ -140,24 +140,24 @@ func (c *ChangeRoom) dropClearedChecks(v command.View, r *core.Room) error {
 	if c.Was == nil || c.Safety == nil {
 		return nil
 	}
-	current, err := SafetyAnswers(v, r)
+	current, err := ReadSafety(v, r)
 	if err == nil && current.SmokeAlarm.IsZero() && !c.Was.SafetyAnswers().SmokeAlarm.IsZero() {
 		c.Safety = new(c.Safety.without(c.Was.SafetyAnswers()))
 	}
 	return err
 }
 
-// House returns an ID that changes whenever the room is in another house.
-func House(v command.View, r *core.Room) core.ID {
+// HouseOf returns an ID that changes whenever the room is in another house.
+func HouseOf(v command.View, r *core.Room) core.ID {
 	if h, err := v.Home(r.Facts.Home); err == nil {
 		return cmp.Or(h.House, h.ID)
 	}
 	return r.Facts.Home
 }
 
-// at returns the facts with an address's outcode. The rental area stays, and coordinators are told if it no longer fits.
-func at(f *core.RoomFacts, address string) core.RoomFacts {
-	next, outcode := f.Clone(), Outcode(address)
+// factsAt returns the facts with an address's outcode. The rental area stays, and coordinators are told if it no longer fits.
+func factsAt(f *core.RoomFacts, address string) core.RoomFacts {
+	next, outcode := f.Clone(), OutcodeIn(address)
 	ref, err := assets.Builtin()
 	if err != nil || outcode == f.Outcode {
 		return next
@@ -170,13 +170,13 @@ func at(f *core.RoomFacts, address string) core.RoomFacts {
 
 // Readdress returns a room's facts at an address. A corrected address keeps a host's home, and with it their approval.
 func Readdress(b *command.BatchView, r *core.Room, owner core.ID, address string) (facts core.RoomFacts, _ error) {
-	was, err := Address(b, r)
+	was, err := AddressOf(b, r)
 	if err != nil {
 		return facts, err
 	}
 	facts = r.Facts.Clone()
 	if !facts.Home.IsZero() {
-		facts = at(&facts, address)
+		facts = factsAt(&facts, address)
 	}
 	moved := false
 	if !facts.Home.IsZero() && !r.Facts.OfOrganisation() {
@@ -195,8 +195,29 @@ func Readdress(b *command.BatchView, r *core.Room, owner core.ID, address string
 	return facts, err
 }
 
-// SafetyAnswers returns a room's safety answers, as far as this computer can read them.
-func SafetyAnswers(v command.View, r *core.Room) (RoomSafety, error) {
-	opened, err := r.Opened(v.Opened)
-	return SafetyIn(&r.Facts, opened), err
+// roomsToFollow returns the rooms that go wherever a home does. An organisation's stay in their building.
+func roomsToFollow(b *command.BatchView, h *core.Home, host core.ID) (all []*core.Room, _ error) {
+	rooms, err := roomsInHome(b, h.ID, host)
+	if err != nil {
+		return nil, err
+	}
+	for _, id := range rooms {
+		r, err := b.Room(id)
+		if err != nil {
+			return nil, err
+		}
+		staysPut := host.IsZero() && r.Facts.OfOrganisation()
+		if r.Facts.Home == h.ID && r.State != core.RoomRetired && !staysPut {
+			all = append(all, r)
+		}
+	}
+	return all, nil
+}
+
+// roomsInHome returns at least the rooms in a home, whose host may not be known.
+func roomsInHome(b *command.BatchView, home, host core.ID) ([]core.ID, error) {
+	if host.IsZero() {
+		return b.Index().RoomsIn(home)
+	}
+	return b.Index().RoomsOf(host)
 }

@@ -52,28 +52,28 @@ func isMove(v command.View, was, is string, rooms ...*core.Room) (bool, error) {
 	if command.AddressKey(was) == command.AddressKey(is) {
 		return false, nil
 	}
-	verdict := Compare(was, is)
+	verdict := CompareAddresses(was, is)
 	leavesDistrict := slices.ContainsFunc(rooms, func(r *core.Room) bool { return leavesDistrict(r, is) })
 	switch {
 	case was == "" && leavesDistrict:
-		verdict = Another
-	case was == "", leavesDistrict && Outcode(was) == "": // the listing has a postcode, although the address had none
-		verdict = max(verdict, Unsure)
+		verdict = AnotherAddress
+	case was == "", leavesDistrict && OutcodeIn(was) == "": // the listing has a postcode, although the address had none
+		verdict = max(verdict, UnsureAddress)
 	}
 	answer, answered := command.ViewAs[AnsweredView](v)
-	answered = answered && (!answer.ifUnsure || verdict == Unsure)
+	answered = answered && (!answer.ifUnsure || verdict == UnsureAddress)
 	switch {
-	case answered && !answer.Moved && verdict == Another:
+	case answered && !answer.Moved && verdict == AnotherAddress:
 		return false, core.Errorf(core.Refused, "This address has another street or postcode, so it is not a correction. Save it as a move.").On("address")
 	case answered:
 		return answer.Moved, nil
-	case verdict == Unsure:
+	case verdict == UnsureAddress:
 		q := &AddressQuestion{Was: was, Is: is}
 		return false, &core.Error{Code: core.Refused, Field: "address", Err: q, Message: q.Error() + " Choose whether this is a correction or a move."}
 	}
-	return verdict == Another, nil
+	return verdict == AnotherAddress, nil
 }
 
 func leavesDistrict(r *core.Room, address string) bool {
-	return at(&r.Facts, address).Outcode != r.Facts.Outcode
+	return factsAt(&r.Facts, address).Outcode != r.Facts.Outcode
 }

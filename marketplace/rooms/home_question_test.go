@@ -30,7 +30,7 @@ func TestAnotherFlatIsOnlySavedWithAnAnswer(t *testing.T) {
 			p.Host.Do(rooms.SayIfMoved{Command: change(room), Moved: moved})
 			expect.Equal(t, p.Room(room.ID).State, state, name)
 			expect.Equal(t, p.Room(room.ID).Facts.Lacks().SafetyDates, moved, name)
-			expect.Equal(t, p.Booking(p.BookingInner).State, core.StateConfirmed, name)
+			expect.Equal(t, p.Booking(p.BookingID).State, core.StateConfirmed, name)
 		}
 	}
 }

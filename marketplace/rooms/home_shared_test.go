@@ -16,7 +16,7 @@ import (
 
 // years is the tax years of the lodging's host.
 func years(l *fixture.Lodging) []nights.HostYear {
-	r := l.Room(l.RoomInner)
+	r := l.Room(l.RoomID)
 	return (&nights.Lettings{Homes: []*core.Home{l.Home(r.Facts.Home)}, Rooms: []*core.Room{r}, Stays: l.Stays()}).Years(l.Today())
 }
 
@@ -24,8 +24,8 @@ func TestTheLimitIsHalvedInTheYearsInWhichIncomeIsShared(t *testing.T) {
 	const full, half = core.AllowanceFull, core.AllowanceShared
 	l := fixture.NewLodging(t)
 	l.AdvanceTo(l.From)
-	l.Host.Do(bookings.MarkArrived{Booking: l.BookingInner})
-	home := l.Room(l.RoomInner).Facts.Home
+	l.Host.Do(bookings.MarkArrived{Booking: l.BookingID})
+	home := l.Room(l.RoomID).Facts.Home
 	change := func(to core.Pence) command.Command {
 		return rooms.ChangeHome{Home: home, LodgerLimit: 2, Allowance: to}
 	}
@@ -65,7 +65,7 @@ func TestTheLimitIsHalvedInTheYearsInWhichIncomeIsShared(t *testing.T) {
 func TestRentARoomCountsTheMainHomeOnly(t *testing.T) {
 	l := fixture.NewLodging(t)
 	l.AdvanceTo(l.From + 5)
-	l.Host.Do(bookings.MarkArrived{Booking: l.BookingInner, On: l.From})
+	l.Host.Do(bookings.MarkArrived{Booking: l.BookingID, On: l.From})
 	for _, c := range []struct {
 		said        core.Declaration
 		main, other core.Pence
@@ -74,7 +74,7 @@ func TestRentARoomCountsTheMainHomeOnly(t *testing.T) {
 		{core.Declaration{Premises: core.SecondHome, Since: l.From + 2}, 3143, 4714},
 		{core.Declaration{Premises: core.ConvertedFlat}, 0, 7857},
 	} {
-		l.Host.Do(rooms.ChangeRoom{Room: l.RoomInner, Facts: l.Room(l.RoomInner).Facts, Declared: &c.said})
+		l.Host.Do(rooms.ChangeRoom{Room: l.RoomID, Facts: l.Room(l.RoomID).Facts, Declared: &c.said})
 		y := years(l)[0]
 		expect.Equal(t, y.Earned, c.main, c.said)
 		expect.Equal(t, y.OtherEarned, c.other, c.said)

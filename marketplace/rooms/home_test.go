@@ -89,7 +89,7 @@ func TestHomeFoldChecksAuthority(t *testing.T) {
 			if subject.IsZero() {
 				subject = core.SubjectOf(ref)
 			}
-			if got := fixture.SystemVerdict(w, subject, ref); got != c.want {
+			if got := fixture.WhyNotInEffect(w, subject, ref); got != c.want {
 				t.Errorf("the verdict is %q", got)
 			}
 		})
@@ -112,7 +112,7 @@ func TestUnclaimedHome(t *testing.T) {
 	take := core.HomeChanged(w.Home(home).Facts)
 	take.Host = colleague.Person
 	ref := colleague.Write(core.Draft{Subject: home, Fact: &take})[0]
-	if got := fixture.SystemVerdict(w, home, ref); got != "not_allowed" {
+	if got := fixture.WhyNotInEffect(w, home, ref); got != "not_allowed" {
 		t.Errorf("taking a claimed home over is %q", got)
 	}
 }

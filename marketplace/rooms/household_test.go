@@ -8,10 +8,10 @@ import (
 )
 
 func TestEachNoteKeepsItsPlace(t *testing.T) {
-	for _, notes := range []rooms.Notes{{}, {Pets: "Dog"}, {Availability: "Term time"}, {Pets: "Cat", Residents: "A couple"}} {
-		expect.Equal(t, rooms.FromStored(notes.Stored()), notes)
+	for _, notes := range []rooms.HouseholdNotes{{}, {Pets: "Dog"}, {Availability: "Term time"}, {Pets: "Cat", Residents: "A couple"}} {
+		expect.Equal(t, rooms.HouseholdFromStored(notes.Stored()), notes)
 	}
-	expect.Equal(t, rooms.Notes{Pets: "Cat.", Residents: "A couple"}.Company(), "Who lives there: A couple. Pets: Cat.")
+	expect.Equal(t, rooms.HouseholdNotes{Pets: "Cat.", Residents: "A couple"}.Company(), "Who lives there: A couple. Pets: Cat.")
 }
 
 func TestNamesAreNotPublished(t *testing.T) {
@@ -27,6 +27,6 @@ func TestOnlyThePetsArePublished(t *testing.T) {
 		"Yes - 2 small dogs": "Yes - 2 small dogs", "Dog (was her late husband's) and a rabbit": "Dog, rabbit",
 		"No but my daughter's dog stays": "Possibly, so ask the host", "No, only outside": "", "key safe 4471": "",
 	} {
-		expect.Equal(t, rooms.PetsIn(answer), want, answer)
+		expect.Equal(t, rooms.PublishablePets(answer), want, answer)
 	}
 }

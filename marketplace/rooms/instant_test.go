@@ -29,14 +29,14 @@ func TestAnInstantHasTheDateOfTheClocksInLondon(t *testing.T) {
 // instant lets the host accept at once what the rules cover.
 func instant(m *fixture.Market, rules core.RoomRules) core.Ref {
 	rules.On = true
-	return m.Host.Do(rooms.SetInstantRules{Room: m.RoomInner, RoomRules: rules}).Refs[0]
+	return m.Host.Do(rooms.SetInstantRules{Room: m.RoomID, RoomRules: rules}).Refs[0]
 }
 
 func TestInstantAcceptance(t *testing.T) {
 	m := fixture.NewMarket(t)
 	rules := instant(m, core.RoomRules{For: core.InstantAny, MinNights: 7, MaxNights: 56, NoticeDays: 14, GapDays: 2})
 	m.Later()
-	id := m.Lead.Request(m.RoomInner, m.ArrivalInner, m.Dates)
+	id := m.Lead.Request(m.RoomID, m.ArrivalID, m.Dates)
 	b := m.Booking(id)
 	if b.State != core.StateAccepted || b.Held != m.Dates || b.Via != core.ViaRules || b.Consent != rules || b.AcceptedBy != m.Host.Person {
 		t.Fatalf("the request stands at %v, via %v, by %v, naming %v", b.State, b.Via, b.AcceptedBy, b.Consent)
@@ -83,7 +83,7 @@ func TestInstantRulesCover(t *testing.T) {
 			if c.guest != "RTP" {
 				by = m.Join("Ewa Nowak", c.guest, core.RoleLead)
 			}
-			id := by.Request(m.RoomInner, by.Arrival(), m.Stay(c.stay[0], c.stay[1]))
+			id := by.Request(m.RoomID, by.Arrival(), m.Stay(c.stay[0], c.stay[1]))
 			if got := m.Booking(id).State; got != c.want {
 				t.Errorf("it stands at %v", got)
 			}
@@ -95,13 +95,13 @@ func TestInstantAcceptanceKeepsOffWhatIsTaken(t *testing.T) {
 	m := fixture.NewMarket(t)
 	// Three ask while the keeper is away: the first is accepted, what overlaps or comes within the gap waits for the host.
 	m.Host.Offline()
-	first := m.Lead.Request(m.RoomInner, m.ArrivalInner, m.Stay(35, 7))
+	first := m.Lead.Request(m.RoomID, m.ArrivalID, m.Stay(35, 7))
 	m.Later()
-	second := m.Lead.Request(m.RoomInner, m.Lead.Arrival(), m.Stay(40, 7))
+	second := m.Lead.Request(m.RoomID, m.Lead.Arrival(), m.Stay(40, 7))
 	m.Later()
-	near := m.Lead.Request(m.RoomInner, m.Lead.Arrival(), m.Stay(43, 7))
+	near := m.Lead.Request(m.RoomID, m.Lead.Arrival(), m.Stay(43, 7))
 	m.Later()
-	far := m.Lead.Request(m.RoomInner, m.Lead.Arrival(), m.Stay(60, 7))
+	far := m.Lead.Request(m.RoomID, m.Lead.Arrival(), m.Stay(60, 7))
 	m.Host.Online()
 	m.Later()
 	instant(m, core.RoomRules{For: core.InstantAny, GapDays: 2})
@@ -118,15 +118,15 @@ func TestInstantAcceptanceKeepsOffWhatIsTaken(t *testing.T) {
 func TestInstantAcceptanceKeepsTheHomesLimit(t *testing.T) {
 	m := fixture.NewMarket(t)
 	home := m.Host.Home(func(h *rooms.AddHome) { h.LodgerLimit = 1 })
-	var theRooms []core.ID
+	var listed []core.ID
 	for range 2 {
 		room := m.Host.Room(func(c *rooms.ListRoom) { c.Facts.Home = home })
 		m.Host.Do(rooms.SetInstantRules{Room: room, RoomRules: core.RoomRules{On: true, For: core.InstantAny}})
-		theRooms = append(theRooms, room)
+		listed = append(listed, room)
 	}
 	m.Host.Offline() // or the second would be refused before it is sent
-	a := m.Lead.Request(theRooms[0], m.ArrivalInner, m.Dates)
-	b := m.Lead.Request(theRooms[1], m.Lead.Arrival(), m.Dates)
+	a := m.Lead.Request(listed[0], m.ArrivalID, m.Dates)
+	b := m.Lead.Request(listed[1], m.Lead.Arrival(), m.Dates)
 	m.Host.Online()
 	accepted := 0
 	for _, id := range []core.ID{a, b} {
@@ -144,15 +144,15 @@ func TestRulesEnd(t *testing.T) {
 		name string
 		end  func(m *fixture.Market)
 	}{
-		{"the host takes them back", func(m *fixture.Market) { m.Host.Do(rooms.SetInstantRules{Room: m.RoomInner}) }},
+		{"the host takes them back", func(m *fixture.Market) { m.Host.Do(rooms.SetInstantRules{Room: m.RoomID}) }},
 		{"undone", func(m *fixture.Market) {
-			c, ok := command.Undo(rooms.SetInstantRules{Room: m.RoomInner, RoomRules: core.RoomRules{On: true}}, command.Receipt{Refs: []core.Ref{{}}, Began: []core.ID{{}}})
+			c, ok := command.Undo(rooms.SetInstantRules{Room: m.RoomID, RoomRules: core.RoomRules{On: true}}, command.Receipt{Refs: []core.Ref{{}}, Began: []core.ID{{}}})
 			if ok {
 				m.Host.Do(c)
 			}
 		}},
-		{"the rent is another than was asked for", func(m *fixture.Market) { m.Host.Do(rooms.PriceRoom{Room: m.RoomInner, Week: 11100}) }},
-		{"the room is paused", func(m *fixture.Market) { m.Host.Do(bookings.MoveRoom{Room: m.RoomInner, To: core.RoomPaused}) }},
+		{"the rent is another than was asked for", func(m *fixture.Market) { m.Host.Do(rooms.PriceRoom{Room: m.RoomID, Week: 11100}) }},
+		{"the room is paused", func(m *fixture.Market) { m.Host.Do(bookings.MoveRoom{Room: m.RoomID, To: core.RoomPaused}) }},
 	}
 	for _, c := range cases {
 		t.Run(c.name, func(t *testing.T) {
@@ -160,7 +160,7 @@ func TestRulesEnd(t *testing.T) {
 			instant(m, core.RoomRules{For: core.InstantAny})
 			m.Lead.Offline()
 			m.Later()
-			id := m.Lead.Request(m.RoomInner, m.ArrivalInner, m.Dates)
+			id := m.Lead.Request(m.RoomID, m.ArrivalID, m.Dates)
 			c.end(m)
 			m.Lead.Online()
 			if got := m.Booking(id).State; got != core.StateRequested {
@@ -177,10 +177,10 @@ func TestAnOlderVersionOfTheRulesCounts(t *testing.T) {
 	old := instant(m, core.RoomRules{For: core.InstantAny})
 	m.Host.Offline() // the keeper
 	m.Later()
-	second.Do(rooms.SetInstantRules{Room: m.RoomInner})
+	second.Do(rooms.SetInstantRules{Room: m.RoomID})
 	m.Later()
-	id := m.Lead.Request(m.RoomInner, m.ArrivalInner, m.Dates)
-	m.Host.Write(core.Draft{Subject: m.RoomInner, Fact: &core.KeeperAccepted{
+	id := m.Lead.Request(m.RoomID, m.ArrivalID, m.Dates)
+	m.Host.Write(core.Draft{Subject: m.RoomID, Fact: &core.KeeperAccepted{
 		Booking: id, By: m.Host.Person, Via: core.ViaRules, Consent: old, Deadline: m.Instant() + 3600, Dates: m.Dates,
 	}})
 	m.Host.Online()
@@ -194,7 +194,7 @@ func TestAcceptanceByRulesIsVoid(t *testing.T) {
 	for name, change := range map[string]func(m *fixture.Market, f *core.KeeperAccepted){
 		"without rules": func(_ *fixture.Market, f *core.KeeperAccepted) { f.Via = core.ViaApp },
 		"rules that are off": func(m *fixture.Market, f *core.KeeperAccepted) {
-			f.Consent = m.Host.Do(rooms.SetInstantRules{Room: m.RoomInner}).Refs[0]
+			f.Consent = m.Host.Do(rooms.SetInstantRules{Room: m.RoomID}).Refs[0]
 		},
 		"rules of less": func(m *fixture.Market, f *core.KeeperAccepted) {
 			f.Consent = instant(m, core.RoomRules{MaxNights: 3})
@@ -203,14 +203,14 @@ func TestAcceptanceByRulesIsVoid(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			m := fixture.NewMarket(t)
-			id := m.Lead.Request(m.RoomInner, m.ArrivalInner, m.Dates)
+			id := m.Lead.Request(m.RoomID, m.ArrivalID, m.Dates)
 			m.Later()
 			fact := &core.KeeperAccepted{
 				Booking: id, By: m.Host.Person, Via: core.ViaRules, Deadline: m.Instant() + 3600, Dates: m.Dates,
 				Consent: instant(m, core.RoomRules{For: core.InstantOwn}),
 			}
 			change(m, fact)
-			m.Host.Write(core.Draft{Subject: m.RoomInner, Fact: fact})
+			m.Host.Write(core.Draft{Subject: m.RoomID, Fact: fact})
 			if b := m.Booking(id); b.State != core.StateRequested || !b.AcceptedAt.IsZero() {
 				t.Errorf("it stands at %v", b.State)
 			}
@@ -239,22 +239,22 @@ func TestSetInstantRulesIsRefused(t *testing.T) {
 	for _, c := range cases {
 		t.Run(c.name, func(t *testing.T) {
 			c.rules.On = true
-			if _, err := c.by.Try(rooms.SetInstantRules{Room: m.RoomInner, RoomRules: c.rules}); err == nil || err.Error() != c.want {
+			if _, err := c.by.Try(rooms.SetInstantRules{Room: m.RoomID, RoomRules: c.rules}); err == nil || err.Error() != c.want {
 				t.Errorf("it says %v", err)
 			}
 		})
 	}
-	good := rooms.SetInstantRules{Room: m.RoomInner, RoomRules: core.RoomRules{On: true, MinNights: 7, MaxNights: 28, NoticeDays: 14, GapDays: 1}}
+	good := rooms.SetInstantRules{Room: m.RoomID, RoomRules: core.RoomRules{On: true, MinNights: 7, MaxNights: 28, NoticeDays: 14, GapDays: 1}}
 	m.Host.Do(good)
-	if got, want := m.Room(m.RoomInner).Instant.Label(), "Requests are accepted automatically for guests from the host’s organisation, for stays of 7 to 28 nights, if requested at least 14 days in advance, with 1 day between guests"; got != want {
+	if got, want := m.Room(m.RoomID).Instant.Label(), "Requests are accepted automatically for guests from the host’s organisation, for stays of 7 to 28 nights, if requested at least 14 days in advance, with 1 day between guests"; got != want {
 		t.Errorf("the rules read %q", got)
 	}
 	if again := m.Host.Do(good); len(again.Refs) != 0 {
 		t.Error("the same rules were set twice")
 	}
-	m.Lead.Write(core.Draft{Subject: m.RoomInner, Fact: &core.RoomRules{}})
-	m.Host.Write(core.Draft{Subject: m.RoomInner, Fact: &core.RoomRules{On: true, For: 7}})
-	got := m.Room(m.RoomInner).Instant // unauthorised or impossible rules have no effect
+	m.Lead.Write(core.Draft{Subject: m.RoomID, Fact: &core.RoomRules{}})
+	m.Host.Write(core.Draft{Subject: m.RoomID, Fact: &core.RoomRules{On: true, For: 7}})
+	got := m.Room(m.RoomID).Instant // unauthorised or impossible rules have no effect
 	expect.Equal(t, got.RoomRules, good.RoomRules)
 	expect.Equal(t, got.By, m.Host.Person)
 }

@@ -35,13 +35,13 @@ func TestNewKeeperLacksWhatTheOldOneKnew(t *testing.T) {
 		t.Run(c.name, func(t *testing.T) {
 			m := fixture.NewMarket(t)
 			laptop := invitedBy(m.World, m.Join("Reg Marsh", "RXX", core.RoleRegistrar), core.RoleLead)
-			id := m.Lead.Do(bookings.DraftBooking{Room: m.RoomInner, Arrivals: []core.ID{m.ArrivalInner}, Dates: m.Dates}).Began[0]
+			id := m.Lead.Do(bookings.DraftBooking{Room: m.RoomID, Arrivals: []core.ID{m.ArrivalID}, Dates: m.Dates}).Began[0]
 			m.Later()
 			m.Lead.Do(bookings.RequestBooking{Booking: id})
 			m.Later()
 			laptop.Do(bookings.AcceptBooking{Booking: id})
 			m.Later()
-			m.Founder.Do(rooms.TakeKeeper{Room: m.RoomInner})
+			m.Founder.Do(rooms.TakeKeeper{Room: m.RoomID})
 			if b := m.Booking(id); b.State != core.StateAccepted {
 				t.Fatalf("the booking is %v (%s)", b.State, fixture.Trail(b))
 			}
@@ -60,7 +60,7 @@ func TestNewKeeperLacksWhatTheOldOneKnew(t *testing.T) {
 				})
 			}
 			sys, _ := core.FoldSystem(here[m.System().ID], nil)
-			r, _ := core.FoldRoom(sys, here[m.RoomInner])
+			r, _ := core.FoldRoom(sys, here[m.RoomID])
 			if r == nil {
 				t.Fatal("there is no room")
 			}
@@ -90,14 +90,14 @@ func (l lacking) Complete(ref core.Ref) bool { return ref.Seq <= l.logs[ref.Devi
 // TestNewKeeperWaitsForTheOldOnesLog: without that log it could book nights twice.
 func TestNewKeeperWaitsForTheOldOnesLog(t *testing.T) {
 	m := fixture.NewMarket(t)
-	id := m.Lead.Request(m.RoomInner, m.ArrivalInner, m.Dates)
+	id := m.Lead.Request(m.RoomID, m.ArrivalID, m.Dates)
 	m.Later()
 	node := m.Join("RXX's node", "RXX", core.RoleLead)
 	node.Offline()
 	m.Host.Do(bookings.AcceptBooking{Booking: id})
 	m.Later()
-	m.Founder.Do(rooms.TakeKeeper{Room: m.RoomInner, To: node.ID})
-	r := m.Room(m.RoomInner)
+	m.Founder.Do(rooms.TakeKeeper{Room: m.RoomID, To: node.ID})
+	r := m.Room(m.RoomID)
 	if len(r.Kept.After) != 1 {
 		t.Fatalf("the epoch begins after %v", r.Kept.After)
 	}
@@ -110,13 +110,13 @@ func TestNewKeeperWaitsForTheOldOnesLog(t *testing.T) {
 		here uint64
 		due  int
 	}{{"nothing", 0, 0}, {"all but the acceptance", last.Seq - 1, 0}, {"all", last.Seq, 1}} {
-		due, err := duty.RoomDuties(lacking{node.View(), map[core.DeviceID]uint64{m.Host.ID: c.here}}, r)
+		due, err := duty.OfRoom(lacking{node.View(), map[core.DeviceID]uint64{m.Host.ID: c.here}}, r)
 		if err != nil || len(due) != c.due {
 			t.Errorf("with %s of the old keeper's log here %d things are due, want %d (%v)", c.name, len(due), c.due, err)
 		}
 	}
 	node.Online()
-	if r := m.Room(m.RoomInner); !r.Kept.Begun || r.Free(m.Dates) {
+	if r := m.Room(m.RoomID); !r.Kept.Begun || r.Free(m.Dates) {
 		t.Errorf("begun: %v, the nights free: %v", r.Kept.Begun, r.Free(m.Dates))
 	}
 	m.CheckRefold(1, 10)
@@ -127,11 +127,11 @@ func TestNewKeeperWaitsForTheOldOnesLog(t *testing.T) {
 func TestConsentOfACopiedComputer(t *testing.T) {
 	m := fixture.NewMarket(t)
 	phone, again := m.Host.Second(), m.Host.Second()
-	id := m.Lead.Booked(phone, m.RoomInner, m.ArrivalInner, m.Dates)
+	id := m.Lead.Booked(phone, m.RoomID, m.ArrivalID, m.Dates)
 	lost := m.Booking(id).Consent
 	var here []*core.Entry
 	for _, w := range m.Written() {
-		if w.Entry.Subject == m.RoomInner && w.Entry.Ref != lost {
+		if w.Entry.Subject == m.RoomID && w.Entry.Ref != lost {
 			here = append(here, w.Entry)
 		}
 	}
@@ -140,7 +140,7 @@ func TestConsentOfACopiedComputer(t *testing.T) {
 	expect.Equal(t, b.State, core.StateRequested)
 	expect.Equal(t, b.Held, m.Dates)
 	expect.Len(t, bookings.KeeperDuties(r, r.Keeper, m.Instant()), 0)
-	ref := again.Write(core.Draft{Subject: m.RoomInner, Fact: &core.BookingConsented{Booking: id}})[0]
+	ref := again.Write(core.Draft{Subject: m.RoomID, Fact: &core.BookingConsented{Booking: id}})[0]
 	for _, w := range m.Written() {
 		if w.Entry.Ref == ref {
 			here = append(here, w.Entry)
@@ -160,17 +160,17 @@ func TestWaitingKeeperHandsItsWaitOn(t *testing.T) {
 	node := m.Join("RXX's node", "RXX", core.RoleLead)
 	second := node.Second()
 	node.Offline() // so that it does not begin
-	m.Founder.Do(rooms.TakeKeeper{Room: m.RoomInner, To: node.ID})
-	waits := m.Room(m.RoomInner).Kept
+	m.Founder.Do(rooms.TakeKeeper{Room: m.RoomID, To: node.ID})
+	waits := m.Room(m.RoomID).Kept
 	expect.Equal(t, waits.Begun, false)
 	expect.Len(t, waits.After, 1)
 	expect.Equal(t, waits.After[0].Device, m.Host.ID)
-	second.Do(rooms.HandKeeper{Room: m.RoomInner, To: second.ID})
-	r := m.Room(m.RoomInner)
+	second.Do(rooms.HandKeeper{Room: m.RoomID, To: second.ID})
+	r := m.Room(m.RoomID)
 	expect.Equal(t, r.Keeper, second.ID)
 	expect.Equal(t, slices.Contains(r.Kept.After, waits.After[0]), true)
-	m.Founder.Write(core.Draft{Subject: m.RoomInner, Fact: &core.KeeperTaken{To: m.Founder.ID, Ends: waits.Opened}})
-	r = m.Room(m.RoomInner)
+	m.Founder.Write(core.Draft{Subject: m.RoomID, Fact: &core.KeeperTaken{To: m.Founder.ID, Ends: waits.Opened}})
+	r = m.Room(m.RoomID)
 	expect.Equal(t, r.Keeper, m.Founder.ID)
 	expect.Equal(t, slices.Contains(r.Kept.After, waits.After[0]), false)
 	m.CheckRefold(1, 10)

@@ -17,15 +17,15 @@ func TestKeeperIsHandedOn(t *testing.T) {
 	laptop := m.Host.Second()
 	kept := m.Booked()
 	m.Later()
-	m.Host.Do(rooms.HandKeeper{Room: m.RoomInner, To: laptop.ID})
-	r := m.Room(m.RoomInner)
+	m.Host.Do(rooms.HandKeeper{Room: m.RoomID, To: laptop.ID})
+	r := m.Room(m.RoomID)
 	if r.Keeper != laptop.ID || r.Epoch != 2 || !r.Kept.Begun {
 		t.Fatalf("handed on, the calendar is kept by %v in epoch %d, begun: %v", r.Keeper, r.Epoch, r.Kept.Begun)
 	}
 	if b := m.Booking(kept); b.State != core.StateConfirmed || b.Held != m.Dates {
 		t.Errorf("what the first keeper promised is %v and holds %v", b.State, b.Held)
 	}
-	id := m.Lead.Request(m.RoomInner, m.Lead.Arrival(), m.Stay(100, 10))
+	id := m.Lead.Request(m.RoomID, m.Lead.Arrival(), m.Stay(100, 10))
 	m.Later()
 	laptop.Offline()
 	m.Host.Do(bookings.AcceptBooking{Booking: id})
@@ -42,26 +42,26 @@ func TestKeeperIsHandedOn(t *testing.T) {
 func TestWhoHandsTheCalendarOn(t *testing.T) {
 	m := fixture.NewMarket(t)
 	laptop, node := m.Host.Second(), m.Join("RXX's node", "RXX", core.RoleLead)
-	_, err := m.Lead.Try(rooms.HandKeeper{Room: m.RoomInner, To: m.Lead.ID})
-	fixture.Sentence(t, err, core.NotAllowed, "calendar is managed on someone else’s computer")
-	_, err = m.Host.Try(rooms.HandKeeper{Room: m.RoomInner, To: m.Lead.ID})
-	fixture.Sentence(t, err, core.Refused, "an always-on computer at Surrey and Borders Partnership NHS Foundation Trust")
-	_, err = m.Host.Try(rooms.HandKeeper{Room: m.RoomInner, To: m.Host.ID})
-	fixture.Sentence(t, err, core.Refused, "already manages this room’s calendar")
-	_, err = m.Host.Try(rooms.HandKeeper{Room: m.RoomInner, To: core.DeviceID{9}})
-	fixture.Sentence(t, err, core.NotFound, "has not joined, or has been removed")
-	_, err = m.Host.Try(rooms.TakeKeeper{Room: m.RoomInner})
-	fixture.Sentence(t, err, core.NotAllowed, "Only a Settle registrar")
-	laptop.Do(rooms.HandKeeper{Room: m.RoomInner, To: node.ID}) // the same person's, though not the keeper
-	if r := m.Room(m.RoomInner); r.Keeper != node.ID {
+	_, err := m.Lead.Try(rooms.HandKeeper{Room: m.RoomID, To: m.Lead.ID})
+	fixture.ExpectError(t, err, core.NotAllowed, "calendar is managed on someone else’s computer")
+	_, err = m.Host.Try(rooms.HandKeeper{Room: m.RoomID, To: m.Lead.ID})
+	fixture.ExpectError(t, err, core.Refused, "an always-on computer at Surrey and Borders Partnership NHS Foundation Trust")
+	_, err = m.Host.Try(rooms.HandKeeper{Room: m.RoomID, To: m.Host.ID})
+	fixture.ExpectError(t, err, core.Refused, "already manages this room’s calendar")
+	_, err = m.Host.Try(rooms.HandKeeper{Room: m.RoomID, To: core.DeviceID{9}})
+	fixture.ExpectError(t, err, core.NotFound, "has not joined, or has been removed")
+	_, err = m.Host.Try(rooms.TakeKeeper{Room: m.RoomID})
+	fixture.ExpectError(t, err, core.NotAllowed, "Only a Settle registrar")
+	laptop.Do(rooms.HandKeeper{Room: m.RoomID, To: node.ID}) // the same person's, though not the keeper
+	if r := m.Room(m.RoomID); r.Keeper != node.ID {
 		t.Errorf("the keeper is %v", r.Keeper)
 	}
-	opened := m.Room(m.RoomInner).Kept.Opened
+	opened := m.Room(m.RoomID).Kept.Opened
 	m.Join("Eve", "RA2", core.RoleHost).Write(
-		core.Draft{Subject: m.RoomInner, Fact: &core.KeeperHanded{To: m.Lead.ID, Ends: opened}},
-		core.Draft{Subject: m.RoomInner, Fact: &core.KeeperTaken{To: m.Lead.ID, Ends: opened}},
+		core.Draft{Subject: m.RoomID, Fact: &core.KeeperHanded{To: m.Lead.ID, Ends: opened}},
+		core.Draft{Subject: m.RoomID, Fact: &core.KeeperTaken{To: m.Lead.ID, Ends: opened}},
 	)
-	if r := m.Room(m.RoomInner); r.Keeper != node.ID {
+	if r := m.Room(m.RoomID); r.Keeper != node.ID {
 		t.Errorf("a stranger made %v the keeper", r.Keeper)
 	}
 	m.CheckRefold(1, 10)
@@ -84,14 +84,14 @@ func TestTakenOver(t *testing.T) {
 			m := fixture.NewMarket(t)
 			lead2 := m.Lead.Second()
 			seen := m.Booked()
-			unseen := m.Lead.Request(m.RoomInner, m.Lead.Arrival(), m.Stay(100, 10))
+			unseen := m.Lead.Request(m.RoomID, m.Lead.Arrival(), m.Stay(100, 10))
 			m.Later()
 			m.Host.Offline()
 			m.Host.Do(bookings.AcceptBooking{Booking: unseen})
-			m.Host.Do(rooms.BlockDates{Room: m.RoomInner, Ranges: []core.Range{m.Stay(200, 5)}})
+			m.Host.Do(rooms.BlockDates{Room: m.RoomID, Ranges: []core.Range{m.Stay(200, 5)}})
 			m.Later()
-			m.Founder.Do(rooms.TakeKeeper{Room: m.RoomInner})
-			r := m.Room(m.RoomInner)
+			m.Founder.Do(rooms.TakeKeeper{Room: m.RoomID})
+			r := m.Room(m.RoomID)
 			if r.Keeper != m.Founder.ID || r.Epoch != 2 {
 				t.Fatalf("taken over, the keeper is %v", r.Keeper)
 			}
@@ -103,7 +103,7 @@ func TestTakenOver(t *testing.T) {
 			m.Later()
 			if c.confirm { // on a device that has received the lost keeper's acceptance
 				lead2.Offline()
-				lead2.Write(core.Draft{Subject: m.RoomInner, Fact: &core.BookingConfirmed{Booking: unseen}})
+				lead2.Write(core.Draft{Subject: m.RoomID, Fact: &core.BookingConfirmed{Booking: unseen}})
 			}
 			m.Later()
 			m.Host.Online()
@@ -115,7 +115,7 @@ func TestTakenOver(t *testing.T) {
 			if holds := b.Held == m.Stay(100, 10); holds != (c.want != core.StateConflict) {
 				t.Errorf("it holds %v", b.Held)
 			}
-			if r := m.Room(m.RoomInner); r.Free(m.Stay(200, 5)) {
+			if r := m.Room(m.RoomID); r.Free(m.Stay(200, 5)) {
 				t.Error("the nights that the host blocked are open")
 			}
 			if b := m.Booking(unseen); c.want == core.StateConflict && len(b.Actions(m.Instant(), core.SideGuest)) == 0 {
@@ -127,7 +127,7 @@ func TestTakenOver(t *testing.T) {
 }
 
 func anotherGuest(m *fixture.Market) {
-	other := m.Lead.Request(m.RoomInner, m.Lead.Arrival(), m.Stay(105, 10))
+	other := m.Lead.Request(m.RoomID, m.Lead.Arrival(), m.Stay(105, 10))
 	m.Later()
 	m.Founder.Do(bookings.AcceptBooking{Booking: other})
 }
@@ -136,17 +136,17 @@ func anotherGuest(m *fixture.Market) {
 func TestTakeOverBeatsHandOver(t *testing.T) {
 	m := fixture.NewMarket(t)
 	laptop := m.Host.Second()
-	id := m.Lead.Request(m.RoomInner, m.ArrivalInner, m.Dates)
+	id := m.Lead.Request(m.RoomID, m.ArrivalID, m.Dates)
 	m.Later()
 	m.Founder.Offline()
-	m.Host.Do(rooms.HandKeeper{Room: m.RoomInner, To: laptop.ID})
+	m.Host.Do(rooms.HandKeeper{Room: m.RoomID, To: laptop.ID})
 	m.Later()
 	laptop.Do(bookings.AcceptBooking{Booking: id})
 	m.Later()
-	m.Founder.Do(rooms.TakeKeeper{Room: m.RoomInner})
+	m.Founder.Do(rooms.TakeKeeper{Room: m.RoomID})
 	m.Lead.Do(bookings.ConfirmBooking{Booking: id})
 	m.Founder.Online()
-	r := m.Room(m.RoomInner)
+	r := m.Room(m.RoomID)
 	if r.Keeper != m.Founder.ID || r.Epoch != 2 {
 		t.Fatalf("the keeper is %v", r.Keeper)
 	}
@@ -158,7 +158,7 @@ func TestTakeOverBeatsHandOver(t *testing.T) {
 			if w.Entry.Kind != kind {
 				continue
 			}
-			for _, v := range m.Verdicts(m.RoomInner) {
+			for _, v := range m.Verdicts(m.RoomID) {
 				if v.Ref == w.Entry.Ref {
 					return v.Why
 				}
@@ -178,11 +178,11 @@ func TestFirstOfTwoHandOversCounts(t *testing.T) {
 	laptop, tablet := m.Host.Second(), m.Host.Second()
 	m.Later()
 	laptop.Offline()
-	m.Host.Do(rooms.HandKeeper{Room: m.RoomInner, To: tablet.ID})
+	m.Host.Do(rooms.HandKeeper{Room: m.RoomID, To: tablet.ID})
 	m.Later()
-	laptop.Do(rooms.HandKeeper{Room: m.RoomInner, To: laptop.ID})
+	laptop.Do(rooms.HandKeeper{Room: m.RoomID, To: laptop.ID})
 	laptop.Online()
-	if r := m.Room(m.RoomInner); r.Keeper != tablet.ID || r.Epoch != 2 {
+	if r := m.Room(m.RoomID); r.Keeper != tablet.ID || r.Epoch != 2 {
 		t.Errorf("the keeper is %v in epoch %d", r.Keeper, r.Epoch)
 	}
 	m.CheckRefold(1, 20)
@@ -195,24 +195,24 @@ func TestRevokedRegistrarsTakeOverStands(t *testing.T) {
 	registrar := m.Join("Reg Marsh", "RXX", core.RoleRegistrar)
 	node := m.Join("RXX's node", "RXX", core.RoleLead)
 	before := registrar.View().Head(registrar.ID)
-	registrar.Do(rooms.TakeKeeper{Room: m.RoomInner, To: node.ID})
-	id := m.Lead.Request(m.RoomInner, m.ArrivalInner, m.Dates)
+	registrar.Do(rooms.TakeKeeper{Room: m.RoomID, To: node.ID})
+	id := m.Lead.Request(m.RoomID, m.ArrivalID, m.Dates)
 	m.Later()
 	node.Do(bookings.AcceptBooking{Booking: id, Via: core.ViaPhone})
 	revoke := func(d *markettest.Device, last uint64) {
 		m.Founder.Write(core.Draft{Subject: m.System().ID, Fact: &core.MemberRevoked{Device: d.ID, LastGood: last}})
 	}
 	revoke(registrar, before)
-	if b := m.Booking(id); b.Held != m.Dates || m.Room(m.RoomInner).Keeper != node.ID {
-		t.Errorf("the guest holds %v and the keeper is %v", b.Held, m.Room(m.RoomInner).Keeper)
+	if b := m.Booking(id); b.Held != m.Dates || m.Room(m.RoomID).Keeper != node.ID {
+		t.Errorf("the guest holds %v and the keeper is %v", b.Held, m.Room(m.RoomID).Keeper)
 	}
 	m.Later()
-	m.Founder.Do(rooms.TakeKeeper{Room: m.RoomInner})
-	if b := m.Booking(id); b.Held != m.Dates || m.Room(m.RoomInner).Keeper != m.Founder.ID {
+	m.Founder.Do(rooms.TakeKeeper{Room: m.RoomID})
+	if b := m.Booking(id); b.Held != m.Dates || m.Room(m.RoomID).Keeper != m.Founder.ID {
 		t.Errorf("taken over once more the guest holds %v", b.Held)
 	}
-	registrar.Write(core.Draft{Subject: m.RoomInner, Fact: &core.KeeperTaken{To: registrar.ID, Ends: m.Room(m.RoomInner).Kept.Opened}})
-	if r := m.Room(m.RoomInner); r.Keeper != m.Founder.ID {
+	registrar.Write(core.Draft{Subject: m.RoomID, Fact: &core.KeeperTaken{To: registrar.ID, Ends: m.Room(m.RoomID).Kept.Opened}})
+	if r := m.Room(m.RoomID); r.Keeper != m.Founder.ID {
 		t.Error("a revoked registrar takes calendars over")
 	}
 	m.CheckRefold(1, 20)
@@ -221,21 +221,21 @@ func TestRevokedRegistrarsTakeOverStands(t *testing.T) {
 func TestOnlyTheKeeperOfTheEpochAccepts(t *testing.T) {
 	m := fixture.NewMarket(t)
 	laptop := m.Host.Second()
-	id := m.Lead.Request(m.RoomInner, m.ArrivalInner, m.Dates)
+	id := m.Lead.Request(m.RoomID, m.ArrivalID, m.Dates)
 	m.Later()
-	early := laptop.Write(core.Draft{Subject: m.RoomInner, Fact: &core.KeeperAccepted{
+	early := laptop.Write(core.Draft{Subject: m.RoomID, Fact: &core.KeeperAccepted{
 		Booking: id, By: m.Host.Person, Deadline: m.Instant() + 3600, Dates: m.Dates,
 	}})[0]
 	if b := m.Booking(id); b.State != core.StateRequested || b.Held.Nights() > 0 {
 		t.Errorf("accepted by a device that keeps nothing it is %v and holds %v", b.State, b.Held)
 	}
 	m.Later()
-	m.Host.Do(rooms.HandKeeper{Room: m.RoomInner, To: laptop.ID})
+	m.Host.Do(rooms.HandKeeper{Room: m.RoomID, To: laptop.ID})
 	if b := m.Booking(id); b.State != core.StateRequested {
 		t.Errorf("an acceptance from before the epoch counts: %v", b.State)
 	}
-	if !slices.ContainsFunc(m.Verdicts(m.RoomInner), func(v core.Verdict) bool { return v.Ref == early && v.Why == "not_keeper" }) {
-		t.Errorf("the verdicts are %v", m.Verdicts(m.RoomInner))
+	if !slices.ContainsFunc(m.Verdicts(m.RoomID), func(v core.Verdict) bool { return v.Ref == early && v.Why == "not_keeper" }) {
+		t.Errorf("the verdicts are %v", m.Verdicts(m.RoomID))
 	}
 	m.CheckRefold(1, 20)
 }

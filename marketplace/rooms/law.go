@@ -19,7 +19,7 @@ func AfterRule(from core.Date, key string) core.Date {
 	return addMonths(from, int(rule.Number))
 }
 
-// RuleText returns the sentences of some rules. A page or document that shows any gives the [StaleNote] once.
+// RuleText returns the sentences of some rules. A page or document that shows any gives the [StaleRuleNote] once.
 func RuleText(today core.Date, keys ...string) string {
 	var sentences []string
 	for _, key := range keys {
@@ -28,9 +28,9 @@ func RuleText(today core.Date, keys ...string) string {
 	return strings.TrimSuffix(strings.Join(sentences, " "), ".") + "."
 }
 
-// StaleNote warns that one of the rules was last checked before the present tax year; it is empty where none was.
+// StaleRuleNote warns that one of the rules was last checked before the present tax year; it is empty where none was.
 // Without keys, it covers every rule.
-func StaleNote(today core.Date, keys ...string) string {
+func StaleRuleNote(today core.Date, keys ...string) string {
 	oldest, subject := today, "This information"
 	for _, key := range keys {
 		oldest = min(oldest, core.DateOf(command.RuleOn(key, today).Checked))
@@ -55,7 +55,7 @@ func RulesInForce(on core.Date) []assets.Rule {
 // RuleSource says where a rule comes from and when it was checked.
 func RuleSource(today core.Date, key string) string {
 	rule := command.RuleOn(key, today)
-	checked := cmp.Or(StaleNote(today, key), "Checked on "+core.DateOf(rule.Checked).Long()+".")
+	checked := cmp.Or(StaleRuleNote(today, key), "Checked on "+core.DateOf(rule.Checked).Long()+".")
 	return "Source: " + rule.Source + " (" + rule.Confidence + "). " + checked
 }
 
@@ -69,8 +69,8 @@ func ruleNote(today core.Date, keys ...string) LawNote {
 	return LawNote{command.RuleOn(keys[0], today).About, RuleText(today, keys...)}
 }
 
-// Tenure says what kind of occupier a guest of the room is, and how the stay ends.
-func Tenure(r *core.Room, today core.Date) (occupier, notice LawNote) {
+// TenureNotes says what kind of occupier a guest of the room is, and how the stay ends.
+func TenureNotes(r *core.Room, today core.Date) (occupier, notice LawNote) {
 	supply, p, shared := r.Facts.Supply, r.Declared().Premises, r.Facts.Shared
 	ends := func(keys ...string) LawNote { return LawNote{"Notice", RuleText(today, keys...)} }
 	switch {
@@ -124,8 +124,8 @@ func IsHMO(lodgers int, on core.Date) bool {
 	return int64(lodgers) > command.RuleOn("hmo_lodgers_max", on).Number
 }
 
-// Cautions returns what a host must know because of what the listing says. lodgers is the most that the home takes.
-func Cautions(f *core.RoomFacts, p core.Premises, lodgers int, today core.Date) []LawNote {
+// LawCautions returns what a host must know because of what the listing says. lodgers is the most that the home takes.
+func LawCautions(f *core.RoomFacts, p core.Premises, lodgers int, today core.Date) []LawNote {
 	var notes []LawNote
 	add := func(applies bool, keys ...string) {
 		if applies {

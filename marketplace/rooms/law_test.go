@@ -18,7 +18,7 @@ func TestATextOlderThanItsTaxYearSaysSo(t *testing.T) {
 		next = core.NewDate(checked.Time().Year()+1, 4, 6)
 	}
 	for on, stale := range map[core.Date]bool{checked - 400: false, next - 1: false, next: true} {
-		if text := rooms.StaleNote(on, "hmo"); strings.Contains(text, "may be out of date") != stale {
+		if text := rooms.StaleRuleNote(on, "hmo"); strings.Contains(text, "may be out of date") != stale {
 			t.Errorf("on %s: %s", on, text)
 		}
 	}
@@ -40,10 +40,10 @@ func TestTenureDependsOnWhichHomeItIs(t *testing.T) {
 		{core.SupplyTrust, core.LetOnLicence, "Covered by the organisation’s own agreement", fixed},
 	} {
 		r := core.Room{Facts: core.RoomFacts{Supply: c.supply, Shared: core.SharedYes}, Declarations: []core.Declaration{{Premises: c.premises}}}
-		if occupier, notice := rooms.Tenure(&r, fixture.Day(12, 1)); occupier.Title != c.occupier || !strings.Contains(notice.Text, c.notice) {
+		if occupier, notice := rooms.TenureNotes(&r, fixture.Day(12, 1)); occupier.Title != c.occupier || !strings.Contains(notice.Text, c.notice) {
 			t.Errorf("%s, %s: %s. %s", c.supply, c.premises, occupier.Title, notice.Text)
 		}
-		_, notice := rooms.Tenure(&r, fixture.Day(12, 1))
+		_, notice := rooms.TenureNotes(&r, fixture.Day(12, 1))
 		expect.Equal(t, strings.Contains(notice.Text, "must give 2 months of notice"), c.notice == open, c.occupier)
 		expect.Equal(t, strings.Contains(rooms.TenancyWarning(&r, fixture.Day(12, 1)), "written statement"), c.notice == open, c.occupier)
 	}
@@ -51,25 +51,25 @@ func TestTenureDependsOnWhichHomeItIs(t *testing.T) {
 
 func TestAHostMovesOut(t *testing.T) {
 	m := fixture.NewMarket(t, func(c *rooms.ListRoom) { c.Declared.Premises = core.MainHome })
-	moved := rooms.ChangeRoom{Room: m.RoomInner, Facts: m.Room(m.RoomInner).Facts}
+	moved := rooms.ChangeRoom{Room: m.RoomID, Facts: m.Room(m.RoomID).Facts}
 	moved.Declared = &core.Declaration{Premises: core.SecondHome, Since: m.Today()}
 	_, err := m.Lead.Try(moved)
-	fixture.Sentence(t, err, core.NotAllowed, "Only the host")
+	fixture.ExpectError(t, err, core.NotAllowed, "Only the host")
 	m.Host.Do(moved)
-	r := m.Room(m.RoomInner)
+	r := m.Room(m.RoomID)
 	expect.Equal(t, r.PremisesOn(m.Today()-1), core.MainHome)
 	expect.Equal(t, r.PremisesOn(m.Today()), core.SecondHome)
 	moved.Declared.Premises = core.StudentHall
 	_, err = m.Host.Try(moved)
-	fixture.Sentence(t, err, core.Invalid, "cannot be used for this type of room")
+	fixture.ExpectError(t, err, core.Invalid, "cannot be used for this type of room")
 }
 
 func TestSafetyChecksAreAskedOnlyWhereTheyAreNeeded(t *testing.T) {
 	m := fixture.NewMarket(t, func(c *rooms.ListRoom) { c.Safety.Electrical = 0 })
-	on, facts := m.Today(), m.Room(m.RoomInner).Facts
+	on, facts := m.Today(), m.Room(m.RoomID).Facts
 	facts.Shared = core.SharedNo
-	_, err := m.Host.Try(rooms.ChangeRoom{Room: m.RoomInner, Facts: facts})
-	fixture.Sentence(t, err, core.Refused, "must meet all the listing conditions")
+	_, err := m.Host.Try(rooms.ChangeRoom{Room: m.RoomID, Facts: facts})
+	fixture.ExpectError(t, err, core.Refused, "must meet all the listing conditions")
 	for _, c := range []struct {
 		name   string
 		shared core.Shared
@@ -104,7 +104,7 @@ func TestCautions(t *testing.T) {
 		{core.RoomFacts{Supply: core.SupplyTrust, Features: core.WomenOnly}, 20, "Women only"},
 	} {
 		var titles []string
-		for _, n := range rooms.Cautions(&c.facts, core.PremisesUnknown, c.lodgers, fixture.Day(12, 1)) {
+		for _, n := range rooms.LawCautions(&c.facts, core.PremisesUnknown, c.lodgers, fixture.Day(12, 1)) {
 			titles = append(titles, n.Title)
 		}
 		expect.Equal(t, strings.Join(titles, ", "), c.want, c.facts, c.lodgers)

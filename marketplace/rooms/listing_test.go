@@ -70,7 +70,7 @@ func TestListRoomOverTheCap(t *testing.T) {
 				}
 				return
 			}
-			fixture.Sentence(t, err, core.OverCap, c.want)
+			fixture.ExpectError(t, err, core.OverCap, c.want)
 		})
 	}
 }
@@ -124,7 +124,7 @@ func TestListRoomIsRefused(t *testing.T) {
 			command := good()
 			c.edit(&command)
 			_, err := c.by.Try(command)
-			fixture.Sentence(t, err, c.code, c.want)
+			fixture.ExpectError(t, err, c.code, c.want)
 		})
 	}
 }
@@ -136,10 +136,10 @@ func TestRoomGoesLive(t *testing.T) {
 		c.Live, c.Week, c.Safety = false, 0, rooms.RoomSafety{}
 	})
 	_, err := host.Try(bookings.MoveRoom{Room: id, To: core.RoomLive})
-	fixture.Sentence(t, err, core.Refused, "Set a rent before you publish")
+	fixture.ExpectError(t, err, core.Refused, "Set a rent before you publish")
 	host.Do(rooms.PriceRoom{Room: id, Week: 10500})
 	_, err = host.Try(bookings.MoveRoom{Room: id, To: core.RoomLive})
-	fixture.Sentence(t, err, core.Refused, "First add these details")
+	fixture.ExpectError(t, err, core.Refused, "First add these details")
 	today := w.Today()
 	host.Do(rooms.ChangeRoom{Room: id, Facts: w.Room(id).Facts, Safety: &rooms.RoomSafety{
 		VouchedBy: "Ward manager", NoGas: true, SmokeAlarm: today, COAlarm: today, Electrical: today,
@@ -150,7 +150,7 @@ func TestRoomGoesLive(t *testing.T) {
 		t.Fatalf("the room is %v", r.State)
 	}
 	_, err = host.Try(move)
-	fixture.Sentence(t, err, core.Refused, "status is already “Live”")
+	fixture.ExpectError(t, err, core.Refused, "status is already “Live”")
 
 	w.AdvanceTo(rooms.ConfirmedUntil(w.Room(id)))
 	if s := rooms.StateAt(w.Room(id), w.Instant()); s != core.RoomLive {
@@ -186,20 +186,20 @@ func TestSuspendedRoom(t *testing.T) {
 	lead := w.Join("Tom Price", "RTP", core.RoleLead)
 	id := host.Room()
 	_, err := host.Try(bookings.MoveRoom{Room: id, To: core.RoomSuspended})
-	fixture.Sentence(t, err, core.NotAllowed, "Only a coordinator can suspend")
+	fixture.ExpectError(t, err, core.NotAllowed, "Only a coordinator can suspend")
 	suspend := bookings.MoveRoom{Room: id, To: core.RoomSuspended, Reason: core.ReasonSafety}
 	receipt := w.Founder.Do(suspend)
 	if r := w.Room(id); r.State != core.RoomSuspended || r.Reason != core.ReasonSafety {
 		t.Errorf("the room is %v because of %v", r.State, r.Reason)
 	}
 	_, err = host.Try(bookings.MoveRoom{Room: id, To: core.RoomRetired})
-	fixture.Sentence(t, err, core.NotAllowed, "Only a coordinator")
+	fixture.ExpectError(t, err, core.NotAllowed, "Only a coordinator")
 	host.Write(core.Draft{Subject: id, Fact: &core.RoomMoved{To: core.RoomLive}})
 	if r := w.Room(id); r.State != core.RoomSuspended {
 		t.Errorf("its host lifted the suspension: %v", r.State)
 	}
 	_, err = lead.Try(bookings.RequestBooking{Room: id, Arrivals: []core.ID{lead.Arrival()}, Dates: w.Stay(35, 28)})
-	fixture.Sentence(t, err, core.Refused, "A coordinator has suspended this listing.")
+	fixture.ExpectError(t, err, core.Refused, "A coordinator has suspended this listing.")
 	undo, ok := command.Undo(suspend, receipt)
 	if !ok {
 		t.Fatal("a suspension cannot be undone")
@@ -232,13 +232,13 @@ func TestImportedRoom(t *testing.T) {
 		Facts: core.RoomFacts{Import: [16]byte{8}, HostOrg: "RTP", Pending: true, Outcode: "RH1", Area: "Crawley and Reigate"},
 		Words: rooms.RoomWords{Title: "R"}, Week: 12000, Live: true,
 	})
-	fixture.Sentence(t, err, core.OverCap, "£109.82 a week, which is 90% of an estimated average rent of £122.03")
+	fixture.ExpectError(t, err, core.OverCap, "£109.82 a week, which is 90% of an estimated average rent of £122.03")
 
 	_, err = stranger.Try(rooms.ClaimRoom{Room: id})
-	fixture.Sentence(t, err, core.NotAllowed, "Only staff at Surrey and Sussex Healthcare NHS Trust")
+	fixture.ExpectError(t, err, core.NotAllowed, "Only staff at Surrey and Sussex Healthcare NHS Trust")
 	home := staff.Home()
 	_, err = stranger.Try(rooms.ClaimRoom{Room: id, Home: home})
-	fixture.Sentence(t, err, core.NotAllowed, "")
+	fixture.ExpectError(t, err, core.NotAllowed, "")
 	staff.Do(rooms.ClaimRoom{Room: id, Home: home})
 	r = w.Room(id)
 	expect.Equal(t, r.Facts.Host, staff.Person)
@@ -247,9 +247,9 @@ func TestImportedRoom(t *testing.T) {
 	expect.Equal(t, r.Epoch, 2)
 	expect.Equal(t, r.Kept.Begun, true)
 	_, err = importer.Try(rooms.PriceRoom{Room: id, Week: 9000})
-	fixture.Sentence(t, err, core.NotAllowed, "Only the host can change this room")
+	fixture.ExpectError(t, err, core.NotAllowed, "Only the host can change this room")
 	_, err = staff.Try(rooms.ClaimRoom{Room: id})
-	fixture.Sentence(t, err, core.Refused, "already has a host")
+	fixture.ExpectError(t, err, core.Refused, "already has a host")
 
 	today := w.Today()
 	facts := r.Facts
@@ -262,7 +262,7 @@ func TestImportedRoom(t *testing.T) {
 	expect.Equal(t, r.Facts.Guards, core.AllGuards)
 	facts.Shared = core.SharedUnknown
 	_, err = staff.Try(rooms.ChangeRoom{Room: id, Facts: facts})
-	fixture.Sentence(t, err, core.Refused, "must meet all the listing conditions")
+	fixture.ExpectError(t, err, core.Refused, "must meet all the listing conditions")
 	w.CheckRefold(2, 5)
 }
 
@@ -297,7 +297,7 @@ func TestChangeRoom(t *testing.T) {
 	}
 	facts.Area = "Crawley and Reigate"
 	_, err := host.Try(rooms.ChangeRoom{Room: id, Facts: facts})
-	fixture.Sentence(t, err, core.OverCap, "over the rent cap for Crawley and Reigate. The cap is £109.82 a week")
+	fixture.ExpectError(t, err, core.OverCap, "over the rent cap for Crawley and Reigate. The cap is £109.82 a week")
 	if got := host.Do(rooms.PriceRoom{Room: id, Week: 11000}); len(got.Refs) != 0 {
 		t.Errorf("the same rent again writes %d entries", len(got.Refs))
 	}
@@ -318,9 +318,9 @@ func TestReprice(t *testing.T) {
 		t.Errorf("the booking agreed before is %v at %s", b.State, b.Week.Week())
 	}
 	_, err := lead.Try(bookings.RequestBooking{Room: id, Arrivals: []core.ID{lead.Arrival()}, Dates: w.Stay(100, 28)})
-	fixture.Sentence(t, err, core.OverCap, "over the current rent cap")
+	fixture.ExpectError(t, err, core.OverCap, "over the current rent cap")
 	_, err = host.Try(rooms.PriceRoom{Room: id, Week: 10464})
-	fixture.Sentence(t, err, core.OverCap, "£104.63 a week, which is 80%")
+	fixture.ExpectError(t, err, core.OverCap, "£104.63 a week, which is 80%")
 	host.Do(rooms.PriceRoom{Room: id, Week: 10463})
 	if r := w.Room(id); r.Reprice(w.System(), w.Today()) {
 		t.Error("at the cap it is still to re-price")

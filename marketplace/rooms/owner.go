@@ -126,3 +126,54 @@ func ResealHomes(v command.View, toLeads bool) (drafts []core.Draft, err error) 
 	}
 	return drafts, err
 }
+
+// ListedByHost reports whether the room began on its host's computer, as their own.
+func ListedByHost(r *core.Room, sys *core.System) bool {
+	if len(r.Sealed) == 0 || !r.ClaimedOn.IsZero() {
+		return false
+	}
+	lister := sys.Devices[r.Sealed[0].Device]
+	return lister != nil && lister.Person == r.Facts.Host
+}
+
+// ClaimRoom makes the person the host of a room that an import brought.
+type ClaimRoom struct {
+	Room core.ID
+	Home core.ID // the person's own; may be empty until it is added
+}
+
+// Decide implements [command.Command].
+func (c ClaimRoom) Decide(v command.View) ([]core.Draft, error) {
+	r, err := v.Room(c.Room)
+	if err != nil {
+		return nil, err
+	}
+	sys, actor, today := v.System(), v.Actor(), core.DateOf(v.Now())
+	switch {
+	case !r.Owner.IsZero() && r.Owner == actor.Person && r.Facts.Host == r.Owner: // see ownRoomDue
+		if c.Home.IsZero() || c.Home == r.Facts.Home {
+			return nil, nil
+		}
+		moved := r.Facts.Clone()
+		moved.Home = c.Home
+		return ChangeRoom{Room: r.ID, Facts: moved}.Decide(v)
+	case !r.Facts.Host.IsZero():
+		return nil, core.Errorf(core.Refused, "This room already has a host. If the room is yours, ask your coordinator to suspend "+
+			"this listing. Then offer the room yourself.")
+	case !r.Owner.IsZero() && r.Owner != actor.Person:
+		return nil, core.Errorf(core.NotAllowed, "This room is listed for another host, so you cannot claim it. If it is yours, tell your recruitment lead.")
+	case r.Facts.Supply != core.SupplyHome:
+		return nil, core.Errorf(core.Refused, "This room belongs to %s and has no host, so there is nothing to claim.", command.OrgLabel(r.Facts.HostOrg))
+	case !actor.Roles.Has(core.RoleHost):
+		return nil, core.Errorf(core.NotAllowed, "You do not have the host role yet. Ask your Settle registrar (who manages access) "+
+			"to add it.")
+	case !sys.Belongs(actor, r.Facts.HostOrg, today):
+		return nil, core.Errorf(core.NotAllowed, "Only staff at %s can claim this room.", command.OrgLabel(r.Facts.HostOrg))
+	}
+	facts := r.Facts
+	facts.Host, facts.Home = actor.Person, c.Home
+	if err := checkHome(v, &facts); err != nil {
+		return nil, err
+	}
+	return []core.Draft{{Subject: r.ID, Fact: &core.RoomClaimed{Host: actor.Person, Home: c.Home}}}, nil
+}

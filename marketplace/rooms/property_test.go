@@ -32,13 +32,13 @@ func newCrowd(t *rapid.T, seed uint64) *crowd {
 	c := &crowd{
 		Rand:     rand.New(rand.NewPCG(seed, 0)),
 		Market:   m,
-		arrivals: map[*markettest.Device][]core.ID{m.Lead: {m.ArrivalInner, m.Lead.Arrival()}, m.Founder: {m.Founder.Arrival()}},
+		arrivals: map[*markettest.Device][]core.ID{m.Lead: {m.ArrivalID, m.Lead.Arrival()}, m.Founder: {m.Founder.Arrival()}},
 		offline:  map[*markettest.Device]bool{},
 	}
 	c.devices = []*markettest.Device{m.Host, m.Host.Second(), m.Lead, m.Founder, m.Join("Eve", "RA2", core.RoleHost)}
 	for _, by := range []*markettest.Device{m.Lead, m.Founder} {
 		for _, arrival := range c.arrivals[by] {
-			_, err := by.Try(bookings.RequestBooking{Room: c.RoomInner, Arrivals: []core.ID{arrival}, Dates: c.dates()})
+			_, err := by.Try(bookings.RequestBooking{Room: c.RoomID, Arrivals: []core.ID{arrival}, Dates: c.dates()})
 			if err != nil {
 				t.Fatalf("refused: %v", err)
 			}
@@ -76,7 +76,7 @@ func (c *crowd) change() core.ID {
 
 // opening is an entry that may have opened an epoch of the calendar.
 func (c *crowd) opening() core.Ref {
-	refs := []core.Ref{c.Room(c.RoomInner).Kept.Opened}
+	refs := []core.Ref{c.Room(c.RoomID).Kept.Opened}
 	for _, w := range c.Written() {
 		switch w.Entry.Fact.(type) {
 		case *core.RoomListed, *core.KeeperHanded, *core.KeeperTaken, *core.KeeperCovered:
@@ -102,19 +102,19 @@ func (c *crowd) acceptance() (core.Ref, *core.KeeperAccepted) {
 func (c *crowd) act(t *rapid.T, d *markettest.Device) {
 	b, dates := c.booking(), c.dates()
 	can := []command.Command{
-		rooms.BlockDates{Room: c.RoomInner, Ranges: []core.Range{dates}},
-		rooms.OpenDates{Room: c.RoomInner, Ranges: []core.Range{dates}},
+		rooms.BlockDates{Room: c.RoomID, Ranges: []core.Range{dates}},
+		rooms.OpenDates{Room: c.RoomID, Ranges: []core.Range{dates}},
 		bookings.WithdrawBooking{Booking: b},
 		bookings.AcceptBooking{Booking: b},
 		bookings.ConfirmBooking{Booking: b},
-		rooms.SetInstantRules{Room: c.RoomInner, RoomRules: c.rules()},
+		rooms.SetInstantRules{Room: c.RoomID, RoomRules: c.rules()},
 	}
 	if c.IntN(4) == 0 {
 		to := one(c, c.devices).ID
-		can = append(can, rooms.HandKeeper{Room: c.RoomInner, To: to}, rooms.HandKeeper{Room: c.RoomInner, To: to}, rooms.TakeKeeper{Room: c.RoomInner, To: to})
+		can = append(can, rooms.HandKeeper{Room: c.RoomID, To: to}, rooms.HandKeeper{Room: c.RoomID, To: to}, rooms.TakeKeeper{Room: c.RoomID, To: to})
 	}
 	if who := c.arrivals[d]; len(who) > 0 {
-		can = append(can, bookings.RequestBooking{Room: c.RoomInner, Dates: dates, Arrivals: []core.ID{one(c, who)}})
+		can = append(can, bookings.RequestBooking{Room: c.RoomID, Dates: dates, Arrivals: []core.ID{one(c, who)}})
 	}
 	if offered := c.offered(d, b); len(offered) > 0 && c.IntN(5) > 0 {
 		can = offered
@@ -128,7 +128,7 @@ func (c *crowd) act(t *rapid.T, d *markettest.Device) {
 // offered is what the booking's page offers the person at the device.
 func (c *crowd) offered(d *markettest.Device, id core.ID) (can []command.Command) {
 	v := d.View()
-	r, err := v.Room(c.RoomInner)
+	r, err := v.Room(c.RoomID)
 	if err != nil {
 		return nil
 	}
@@ -172,11 +172,11 @@ func (c *crowd) write(d *markettest.Device) {
 	b, dates := c.booking(), c.dates()
 	deadline := c.Instant() + core.Instant(-3600+c.IntN(203601))
 	facts := core.BookingFacts{
-		People: []core.ID{c.ArrivalInner}, Groups: []string{"nurse"}, GuestOrg: one(c, []string{"RTP", "RA2", "?"}),
+		People: []core.ID{c.ArrivalID}, Groups: []string{"nurse"}, GuestOrg: one(c, []string{"RTP", "RA2", "?"}),
 		Dates: dates, Week: one(c, []core.Pence{11000, 5}), Deadline: deadline, Lead: d.Person,
 	}
 	opening, to := c.opening(), one(c, c.devices).ID
-	handed := core.KeeperHanded{To: to, Ends: opening, Last: one(c, []core.Ref{{}, {Device: c.Room(c.RoomInner).Keeper, Seq: uint64(c.IntN(30))}, {Device: to, Seq: 3}})}
+	handed := core.KeeperHanded{To: to, Ends: opening, Last: one(c, []core.Ref{{}, {Device: c.Room(c.RoomID).Keeper, Seq: uint64(c.IntN(30))}, {Device: to, Seq: 3}})}
 	taken := core.KeeperTaken(handed)
 	claim, accepted := c.acceptance()
 	all := []core.Fact{
@@ -206,17 +206,17 @@ func (c *crowd) write(d *markettest.Device) {
 		&core.RoomMoved{To: core.RoomState(c.IntN(7))},
 		&core.RoomRules{On: true, For: core.InstantFor(c.IntN(3)), MinNights: c.IntN(9) - 1},
 		&core.BookingWayIn{Booking: b},
-		&core.StayUndone{Room: c.RoomInner, Booking: b, Arrival: c.IntN(2) == 0},
-		&core.KeeperRefusedUndo{Room: c.RoomInner, Booking: b},
-		&core.RoomPriced{Week: core.Pence(-1 + c.IntN(20002)), Cap: c.Room(c.RoomInner).Cap},
+		&core.StayUndone{Room: c.RoomID, Booking: b, Arrival: c.IntN(2) == 0},
+		&core.KeeperRefusedUndo{Room: c.RoomID, Booking: b},
+		&core.RoomPriced{Week: core.Pence(-1 + c.IntN(20002)), Cap: c.Room(c.RoomID).Cap},
 	}
-	if d.ID == c.Room(c.RoomInner).Keeper { // what only the keeper's own log can spoil
-		if known, ok := c.Room(c.RoomInner).BookingByID(b); ok && c.IntN(2) == 0 {
+	if d.ID == c.Room(c.RoomID).Keeper { // what only the keeper's own log can spoil
+		if known, ok := c.Room(c.RoomID).BookingByID(b); ok && c.IntN(2) == 0 {
 			dates = known.Dates
 		}
 		all = []core.Fact{
 			&core.KeeperAccepted{Booking: b, By: d.Person, Deadline: deadline, Dates: dates},
-			&core.KeeperAccepted{Booking: b, By: d.Person, Deadline: deadline, Dates: dates, Via: core.ViaRules, Consent: c.Room(c.RoomInner).Instant.Ref},
+			&core.KeeperAccepted{Booking: b, By: d.Person, Deadline: deadline, Dates: dates, Via: core.ViaRules, Consent: c.Room(c.RoomID).Instant.Ref},
 			&core.KeeperReleased{Booking: b, From: one(c, []core.Date{0, dates.From + 1})},
 			&core.KeeperChanged{Booking: b, Change: c.change(), Dates: dates},
 			&core.KeeperBlocked{Ranges: []core.Range{dates}},
@@ -224,7 +224,7 @@ func (c *crowd) write(d *markettest.Device) {
 			&core.BookingConflicted{Booking: accepted.Booking, Accepted: claim},
 		}
 	}
-	d.Write(core.Draft{Subject: c.RoomInner, Fact: one(c, all)})
+	d.Write(core.Draft{Subject: c.RoomID, Fact: one(c, all)})
 }
 
 // revoke revokes a device from some entry after the room's birth. That must free no night, unless it removes a keeper
@@ -233,12 +233,12 @@ func (c *crowd) revoke(t *rapid.T) {
 	window := core.Range{From: core.NewDate(2026, time.January, 1), To: core.NewDate(2028, time.January, 1)}
 	c.Founder.Online()
 	c.offline[c.Founder] = false
-	r := c.Room(c.RoomInner)
+	r := c.Room(c.RoomID)
 	d := one(c, slices.DeleteFunc(slices.Clone(c.devices), func(d *markettest.Device) bool { return d == c.Founder }))
 	born := r.Text.Seq + 1
 	free := r.FreeRanges(window)
 	c.Founder.Write(core.Draft{Subject: c.System().ID, Fact: &core.MemberRevoked{Device: d.ID, LastGood: born + uint64(c.IntN(12))}})
-	now := c.Room(c.RoomInner)
+	now := c.Room(c.RoomID)
 	if unseated := now.Kept.Opened != r.Kept.Opened; unseated && !c.unseats(r.Kept.Opened) {
 		t.Fatalf("a revocation unseated a keeper that nobody revoked")
 	} else if after := now.FreeRanges(window); !unseated && !slices.Equal(free, after) && !c.wrote(now.Keeper) {
@@ -312,7 +312,7 @@ func TestNeverTwoGuests(t *testing.T) {
 			default:
 				c.act(t, d)
 			}
-			r, err := d.View().Room(c.RoomInner)
+			r, err := d.View().Room(c.RoomID)
 			if err != nil {
 				t.Fatalf("the room is gone: %v", err)
 			}
@@ -321,7 +321,7 @@ func TestNeverTwoGuests(t *testing.T) {
 		for _, d := range c.devices {
 			d.Online()
 		}
-		r := c.Room(c.RoomInner)
+		r := c.Room(c.RoomID)
 		checkRoom(t, c.System(), r, c.Today())
 		view := c.Founder.View()
 		if !r.Kept.Begun && slices.ContainsFunc(r.Kept.After, func(last core.Ref) bool { return !view.Complete(last) }) {
@@ -342,8 +342,8 @@ func TestNeverTwoGuests(t *testing.T) {
 
 // keeps reports whether the device keeps the calendar, as the world or it itself has it.
 func (c *crowd) keeps(d *markettest.Device) bool {
-	mine, err := d.View().Room(c.RoomInner)
-	return d.ID == c.Room(c.RoomInner).Keeper || err == nil && d.ID == mine.Keeper
+	mine, err := d.View().Room(c.RoomID)
+	return d.ID == c.Room(c.RoomID).Keeper || err == nil && d.ID == mine.Keeper
 }
 
 type fataler interface {
@@ -394,7 +394,7 @@ func checkRoom(t fataler, sys *core.System, r *core.Room, today core.Date) {
 // checkKeeperDecides folds the entries of those who ever kept the calendar, and those that hand it on, with a part of
 // the others': the same nights must be taken.
 func checkKeeperDecides(t *rapid.T, c *crowd) {
-	r := c.Room(c.RoomInner)
+	r := c.Room(c.RoomID)
 	random := rand.New(rand.NewPCG(rapid.Uint64().Draw(t, "which arrive"), 2))
 	keepers := map[core.DeviceID]bool{}
 	for _, w := range c.Written() {
@@ -413,7 +413,7 @@ func checkKeeperDecides(t *rapid.T, c *crowd) {
 	for _, w := range c.Written() {
 		_, handed := w.Entry.Fact.(*core.KeeperHanded)
 		_, taken := w.Entry.Fact.(*core.KeeperTaken)
-		if w.Entry.Subject == c.RoomInner && (keepers[w.Entry.Ref.Device] || handed || taken || random.IntN(2) == 0) {
+		if w.Entry.Subject == c.RoomID && (keepers[w.Entry.Ref.Device] || handed || taken || random.IntN(2) == 0) {
 			some = append(some, w.Entry)
 		}
 	}

@@ -4,41 +4,11 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/internal/measure"
 	"settle.example/settle/internal/written"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/members"
 )
-
-// reconfirmMonths is how long a listing stays live without being reconfirmed.
-const reconfirmMonths = 6
-
-// ConfirmedUntil returns the last day before a live listing lapses: six months after it was listed, changed or
-// reconfirmed, or the end of its safety checks if that is earlier.
-func ConfirmedUntil(r *core.Room) core.Date {
-	if r.ConfirmedOn.IsZero() {
-		return 0
-	}
-	until := addMonths(r.ConfirmedOn, reconfirmMonths)
-	if !r.CheckedUntil.IsZero() {
-		until = min(until, r.CheckedUntil)
-	}
-	return until
-}
-
-func addMonths(d core.Date, months int) core.Date {
-	return core.NewDate(measure.AddMonths(d.Time(), months).Date())
-}
-
-// StateAt returns the listing's state at a time. A live one lapses after six months without confirmation, or when its
-// safety checks expire.
-func StateAt(r *core.Room, now core.Instant) core.RoomState {
-	if r.State == core.RoomLive && now.Date() > ConfirmedUntil(r) {
-		return core.RoomLapsed
-	}
-	return r.State
-}
 
 // includedAs maps synonyms to those names.
 var includedAs = map[string]string{
@@ -59,7 +29,7 @@ func ParseIncluded(text string) (core.Included, error) {
 			in |= 1 << i
 		case name != "" && name != "nothing" && name != "none":
 			return 0, core.Errorf(core.Invalid, "Settle does not recognise %q as something that can be included in the rent. "+
-				"Enter “nothing”, or one or more of these: %s.", core.Clip(strings.TrimSpace(part)), strings.Join(core.IncludedNames, ", ")).On("includes")
+				"Enter “nothing”, or one or more of these: %s.", core.Excerpt(strings.TrimSpace(part)), strings.Join(core.IncludedNames, ", ")).On("includes")
 		}
 	}
 	return in, nil
@@ -118,13 +88,13 @@ type RoomDetail struct {
 	Title       string
 	Description string
 	Rules       string
-	Household   Notes
+	Household   HouseholdNotes
 	Captions    []string // of Photos, in their order
 	CapWeek     core.Pence
 	AvgWeek     core.Pence
 	CapArea     core.CapArea
 	CapPercent  int
-	CapBasis    string // see [Basis]
+	CapBasis    string // see [CapBasis]
 	CapSource   string
 	HostName    string
 	HostOrgName string
@@ -163,35 +133,18 @@ type RoomDetail struct {
 
 // Cautions returns what the host must know because of what the listing says.
 func (d *RoomDetail) Cautions(today core.Date) []LawNote {
-	return Cautions(&d.Facts, d.Declared().Premises, d.LodgerLimit, today)
+	return LawCautions(&d.Facts, d.Declared().Premises, d.LodgerLimit, today)
 }
 
 // LawNotes returns what the guest's side must know: the tenure, and the cautions that it does not cover.
 func (d *RoomDetail) LawNotes(today core.Date) []LawNote {
-	occupier, notice := Tenure(&d.Room, today)
-	return append([]LawNote{occupier, notice}, Cautions(&d.Facts, core.PremisesUnknown, d.LodgerLimit, today)...)
+	occupier, notice := TenureNotes(&d.Room, today)
+	return append([]LawNote{occupier, notice}, LawCautions(&d.Facts, core.PremisesUnknown, d.LodgerLimit, today)...)
 }
 
 // SafetyAnswers returns the current answers. "No gas" and "no burner" are not stored; it infers them from a guard that
 // is met without those dates.
 func (d *RoomDetail) SafetyAnswers() RoomSafety { return SafetyIn(&d.Facts, d.Safety) }
-
-// SafetyIn reads the safety answers from a room's facts and opened fields.
-func SafetyIn(f *core.RoomFacts, fields map[core.Field]string) RoomSafety {
-	date := func(name core.Field) core.Date {
-		on, _ := core.ParseDate(fields[name]) // zero where there is none
-		return on
-	}
-	s := RoomSafety{
-		VouchedBy: fields[core.FieldVouchedBy], Gas: date(core.FieldGasSafety), SmokeAlarm: date(core.FieldSmokeAlarm), COAlarm: date(core.FieldCOAlarm),
-		Electrical: date(core.FieldElectrical),
-	}
-	met := f.Guards&core.SafetyDated != 0 && !s.SmokeAlarm.IsZero()
-	s.NoGas, s.NoBurner = met && s.Gas.IsZero(), met && s.COAlarm.IsZero()
-	s.NoGas = s.NoGas || fields[core.FieldGasSafety] == nothingToCheck
-	s.NoBurner = s.NoBurner || fields[core.FieldCOAlarm] == nothingToCheck
-	return s
-}
 
 // HomeRow is a home in a list.
 type HomeRow struct {

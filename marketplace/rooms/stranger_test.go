@@ -14,7 +14,7 @@ import (
 // strangersRoom lists a room in the name and home of the market's host, by a device that nobody let in.
 func strangersRoom(m *fixture.Market, by *markettest.Device) core.ID {
 	return core.SubjectOf(by.Write(core.Draft{Fact: &core.RoomListed{
-		Facts: m.Room(m.RoomInner).Facts, Week: 11000, Cap: m.Room(m.RoomInner).Cap, Live: true,
+		Facts: m.Room(m.RoomID).Facts, Week: 11000, Cap: m.Room(m.RoomID).Cap, Live: true,
 	}})[0])
 }
 
@@ -36,8 +36,8 @@ func TestStrangersRoomTakesNoPlace(t *testing.T) {
 	m := fixture.NewMarket(t)
 	harm := m.Join("Odd Lead", "RTP", core.RoleLead)
 	stranger := m.Stranger(&core.MemberJoined{Proof: core.ProofInvitation, Invitation: core.Ref{Device: core.DeviceID{9}, Seq: 9}})
-	room, home := strangersRoom(m, stranger), m.Room(m.RoomInner).Facts.Home
-	asks := m.Booking(m.Lead.Request(m.RoomInner, m.ArrivalInner, m.Dates)).Facts
+	room, home := strangersRoom(m, stranger), m.Room(m.RoomID).Facts.Home
+	asks := m.Booking(m.Lead.Request(m.RoomID, m.ArrivalID, m.Dates)).Facts
 	asks.Lead = harm.Person
 	b := core.SubjectOf(harm.Write(core.Draft{Subject: room, Fact: &core.BookingRequested{Facts: asks}})[0])
 	stranger.Write(core.Draft{Subject: room, Fact: &core.KeeperAccepted{
@@ -53,16 +53,16 @@ func TestFalseSuccessorsConsent(t *testing.T) {
 	m := fixture.NewMarket(t)
 	keeper := m.Join("Keeper Moss", "RXX", core.RoleHost)
 	stranger := m.Stranger(&core.MemberJoined{Proof: core.ProofSuccessor, Of: core.DeviceID{9}})
-	m.Founder.Do(rooms.TakeKeeper{Room: m.RoomInner, To: keeper.ID})
-	id := m.Lead.Request(m.RoomInner, m.ArrivalInner, m.Dates)
+	m.Founder.Do(rooms.TakeKeeper{Room: m.RoomID, To: keeper.ID})
+	id := m.Lead.Request(m.RoomID, m.ArrivalID, m.Dates)
 	m.Later()
-	said := stranger.Write(core.Draft{Subject: m.RoomInner, Fact: &core.BookingConsented{Booking: id}})[0]
+	said := stranger.Write(core.Draft{Subject: m.RoomID, Fact: &core.BookingConsented{Booking: id}})[0]
 	m.Later()
-	keeper.Write(core.Draft{Subject: m.RoomInner, Fact: &core.KeeperAccepted{
+	keeper.Write(core.Draft{Subject: m.RoomID, Fact: &core.KeeperAccepted{
 		Booking: id, By: m.Host.Person, Consent: said, Deadline: m.Instant() + 3600, Dates: m.Dates,
 	}})
 	sys, _ := core.FoldSystem(about(m, m.System().ID), doubting{of: stranger.ID})
-	r, _ := core.FoldRoom(sys, about(m, m.RoomInner))
+	r, _ := core.FoldRoom(sys, about(m, m.RoomID))
 	if b, _ := r.BookingByID(id); b.State != core.StateRequested {
 		t.Errorf("by a false successor's consent it is %v by %v", b.State, b.AcceptedBy)
 	}
@@ -83,11 +83,11 @@ func TestDisputedInviterKeepsTheWord(t *testing.T) {
 	m := fixture.NewMarket(t)
 	ring := fixture.Registrars(m.World)
 	theirs := invitedBy(m.World, ring[0], core.RoleLead)
-	id := m.Lead.Request(m.RoomInner, m.ArrivalInner, m.Dates)
+	id := m.Lead.Request(m.RoomID, m.ArrivalID, m.Dates)
 	m.Later()
-	said := theirs.Write(core.Draft{Subject: m.RoomInner, Fact: &core.BookingConsented{Booking: id, Via: core.ViaPhone}})[0]
+	said := theirs.Write(core.Draft{Subject: m.RoomID, Fact: &core.BookingConsented{Booking: id, Via: core.ViaPhone}})[0]
 	m.Later()
-	m.Host.Write(core.Draft{Subject: m.RoomInner, Fact: &core.KeeperAccepted{
+	m.Host.Write(core.Draft{Subject: m.RoomID, Fact: &core.KeeperAccepted{
 		Booking: id, By: m.Host.Person, Via: core.ViaPhone, Consent: said, Deadline: m.Instant() + 36000, Dates: m.Dates,
 	}})
 	m.Later()
@@ -109,7 +109,7 @@ func TestFloodOfRoles(t *testing.T) {
 	for range 200_000 { // quadratic code would take 20 billion steps
 		flood = append(flood, core.Draft{Subject: m.System().ID, Fact: &core.MemberRoles{Person: ex.Person, Org: "RXX", Roles: core.RoleLead}})
 	}
-	s, _ := core.FoldSystem(append(about(m, m.System().ID), fixture.Written(m, ex, flood)...), doubting{})
+	s, _ := core.FoldSystem(append(about(m, m.System().ID), fixture.EntriesOf(m, ex, flood)...), doubting{})
 	p := s.Persons[ex.Person]
 	expect.NotEqual(t, p, nil)
 	expect.Equal(t, p.Roles, core.RoleHost)
@@ -128,11 +128,11 @@ func (d doubting) ProofHolds(e *core.Entry, _ *core.MemberJoined, _ [32]byte) bo
 func TestHandOverBeyondEveryLog(t *testing.T) {
 	m := fixture.NewMarket(t)
 	phone := m.Host.Second()
-	opened := m.Room(m.RoomInner).Kept.Opened
-	phone.Write(core.Draft{Subject: m.RoomInner, Fact: &core.KeeperHanded{
+	opened := m.Room(m.RoomID).Kept.Opened
+	phone.Write(core.Draft{Subject: m.RoomID, Fact: &core.KeeperHanded{
 		To: m.Founder.ID, Ends: opened, Last: core.Ref{Device: m.Host.ID, Seq: 1 << 63},
 	}})
-	if r := m.Room(m.RoomInner); r.Keeper != m.Host.ID {
+	if r := m.Room(m.RoomID); r.Keeper != m.Host.ID {
 		t.Errorf("the calendar went to %v", r.Keeper)
 	}
 }

@@ -40,15 +40,15 @@ func TestRoomOfAHostWhoWasLetInWrongly(t *testing.T) {
 			m := fixture.NewMarket(t)
 			reg := m.Join("Reg Marsh", "RXX", core.RoleRegistrar)
 			m.Host = invitedBy(m.World, reg, core.RoleHost)
-			m.RoomInner = m.Host.Room()
+			m.RoomID = m.Host.Room()
 			m.Later()
-			m.Host.Do(rooms.PriceRoom{Room: m.RoomInner, Week: 10500})
+			m.Host.Do(rooms.PriceRoom{Room: m.RoomID, Week: 10500})
 			m.Later()
 			id := m.Booked()
-			asked := m.Lead.Request(m.RoomInner, m.Lead.Arrival(), m.Stay(200, 5))
+			asked := m.Lead.Request(m.RoomID, m.Lead.Arrival(), m.Stay(200, 5))
 			m.Later()
 			m.Founder.Write(core.Draft{Subject: m.System().ID, Fact: c.undo(reg, m.Host)})
-			r, b := m.Room(m.RoomInner), m.Booking(id)
+			r, b := m.Room(m.RoomID), m.Booking(id)
 			if r.State != core.RoomSuspended || r.Reason != core.ReasonNotRecognised {
 				t.Errorf("the room is %v, %v", r.State, r.Reason)
 			}
@@ -61,7 +61,7 @@ func TestRoomOfAHostWhoWasLetInWrongly(t *testing.T) {
 			}
 			m.CheckRefold(1, 20)
 			m.Later()
-			m.Founder.Do(rooms.TakeKeeper{Room: m.RoomInner})
+			m.Founder.Do(rooms.TakeKeeper{Room: m.RoomID})
 			colleague := m.Join("Lead Moss", "RXX", core.RoleLead)
 			colleague.Do(bookings.CancelBooking{Booking: id, Reason: core.ReasonSafety})
 			if b := m.Booking(id); b.State != core.StateCancelled || b.By != core.SideHost || b.Held.Nights() > 0 {
@@ -75,10 +75,10 @@ func TestRoomOfAHostWhoWasLetInWrongly(t *testing.T) {
 // TestRoomOfAStranger stays unseen, whatever they accept: nobody who takes part asked for it.
 func TestRoomOfAStranger(t *testing.T) {
 	m := fixture.NewMarket(t)
-	facts, asks := m.Room(m.RoomInner).Facts, m.Booking(m.Lead.Request(m.RoomInner, m.ArrivalInner, m.Dates)).Facts
+	facts, asks := m.Room(m.RoomID).Facts, m.Booking(m.Lead.Request(m.RoomID, m.ArrivalID, m.Dates)).Facts
 	stranger := m.Stranger(&core.MemberJoined{Proof: core.ProofInvitation, Invitation: core.Ref{Device: core.DeviceID{9}, Seq: 9}})
 	facts.Home = core.ID{}
-	room := core.SubjectOf(stranger.Write(core.Draft{Fact: &core.RoomListed{Facts: facts, Week: 11000, Cap: m.Room(m.RoomInner).Cap, Live: true}})[0])
+	room := core.SubjectOf(stranger.Write(core.Draft{Fact: &core.RoomListed{Facts: facts, Week: 11000, Cap: m.Room(m.RoomID).Cap, Live: true}})[0])
 	booking := core.SubjectOf(stranger.Write(core.Draft{Subject: room, Fact: &core.BookingRequested{Facts: asks}})[0])
 	stranger.Write(core.Draft{Subject: room, Fact: &core.KeeperAccepted{Booking: booking, By: facts.Host, Deadline: m.Instant() + 3600, Dates: m.Dates}})
 	if _, err := m.Lead.View().Room(room); core.CodeOf(err) != core.NotFound {
@@ -110,16 +110,16 @@ func TestClaimedRoomOfAHostWhoIsOut(t *testing.T) {
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			m := fixture.NewMarket(t)
-			m.RoomInner = m.Founder.Room(func(c *rooms.ListRoom) {
+			m.RoomID = m.Founder.Room(func(c *rooms.ListRoom) {
 				c.Facts.Import, c.Facts.HostOrg, c.Facts.Pending, c.Facts.Guards = [16]byte{7}, "RXX", true, 0
 				c.Safety, c.Facts.Shared = rooms.RoomSafety{}, 0
 			})
 			m.Later()
-			m.Host.Do(rooms.ClaimRoom{Room: m.RoomInner, Home: m.Host.Home()})
+			m.Host.Do(rooms.ClaimRoom{Room: m.RoomID, Home: m.Host.Home()})
 			m.Later()
 			id := m.Booked()
 			m.Founder.Write(core.Draft{Subject: m.System().ID, Fact: c.undo(m.Host)})
-			if r := m.Room(m.RoomInner); !r.Facts.Host.IsZero() {
+			if r := m.Room(m.RoomID); !r.Facts.Host.IsZero() {
 				t.Fatalf("the room is still claimed by %v", r.Facts.Host)
 			}
 			if b := m.Booking(id); b.State != core.StateConfirmed || b.Held != m.Dates {
@@ -128,11 +128,11 @@ func TestClaimedRoomOfAHostWhoIsOut(t *testing.T) {
 			m.CheckRefold(1, 10)
 			// Somebody who was never allowed to claim it cannot consent for its host.
 			other := m.Join("Eve", "RTP", core.RoleHost)
-			other.Write(core.Draft{Subject: m.RoomInner, Fact: &core.RoomClaimed{Host: other.Person}})
-			m.Founder.Do(rooms.TakeKeeper{Room: m.RoomInner, To: other.ID})
-			asked := m.Lead.Request(m.RoomInner, m.Lead.Arrival(), m.Stay(200, 5))
+			other.Write(core.Draft{Subject: m.RoomID, Fact: &core.RoomClaimed{Host: other.Person}})
+			m.Founder.Do(rooms.TakeKeeper{Room: m.RoomID, To: other.ID})
+			asked := m.Lead.Request(m.RoomID, m.Lead.Arrival(), m.Stay(200, 5))
 			m.Later()
-			other.Write(core.Draft{Subject: m.RoomInner, Fact: &core.KeeperAccepted{
+			other.Write(core.Draft{Subject: m.RoomID, Fact: &core.KeeperAccepted{
 				Booking: asked, By: other.Person, Deadline: m.Instant() + 3600, Dates: m.Stay(200, 5),
 			}})
 			if b := m.Booking(asked); b.State != core.StateRequested {

@@ -284,7 +284,7 @@ func (d *desk) needsReview(s *stop) bool {
 
 func (d *desk) approvalsDue(orgs []string) (renewals []Approval, unchecked int, changed []ChangedHome) {
 	required := d.policy().Required
-	anyApproved := cached(d, SafetyrowsApprovals, d.readAllApprovals)
+	anyApproved := cached(d, ListApprovals, d.readAllApprovals)
 	if !required && !anyApproved {
 		return nil, 0, nil
 	}
@@ -301,4 +301,13 @@ func (d *desk) approvalsDue(orgs []string) (renewals []Approval, unchecked int, 
 		}
 	}
 	return renewals, unchecked, d.changedHomes(mine)
+}
+
+// OwnStop is a stop that the user made recently.
+type OwnStop struct {
+	Subject    core.ID
+	Name       string
+	Since      core.Instant
+	Entries    []core.Ref
+	HiddenFrom []core.ID
 }

@@ -14,7 +14,7 @@ var _ command.Safeguards = Guards{}
 
 // RoomClearance implements [command.Safeguards].
 func (g Guards) RoomClearance(v command.View, r *core.Room) (command.Clearance, error) {
-	return g.RowClearance(v, RoomOf(r))
+	return g.RowClearance(v, RoomPlaceOf(r))
 }
 
 // RowClearance is RoomClearance for a room that has not been folded.
@@ -108,7 +108,7 @@ func (d *desk) approvalEnds(person core.ID) approvalEnds {
 		return approvalEnds{}
 	}
 	return cached(d, key{person}, func() (ends approvalEnds) {
-		for _, e := range d.listed(SafetyrowsApprovals, person) {
+		for _, e := range d.listed(ListApprovals, person) {
 			next := func(was core.Instant, until core.Date) core.Instant {
 				if until.IsZero() { // withdrawn, unless it had ended already
 					return min(was, e.Clock.Instant())

@@ -32,7 +32,7 @@ func (d *desk) doubts(a *core.Arrival, stops []*stop, stays []stay) (all []Doubt
 	for _, s := range stops {
 		for _, b := range stays {
 			if s.covers(b.room) && d.lengthenedByHost(s, b.Booking) {
-				add(Doubt{Kind: LaterDeparture, Booking: b.Booking})
+				add(Doubt{Kind: DoubtLaterDeparture, Booking: b.Booking})
 			}
 		}
 	}
@@ -41,12 +41,12 @@ func (d *desk) doubts(a *core.Arrival, stops []*stop, stays []stay) (all []Doubt
 			continue
 		}
 		if d.isReplaced(bed, stays) || untilNextBed(a, bed, stays) != bed.Days && d.isRecorded(stays, bed.Days.From) {
-			add(Doubt{Kind: OldBed, Bed: bed})
+			add(Doubt{Kind: DoubtOldBed, Bed: bed})
 			continue
 		}
 		for _, later := range d.stops().all {
 			if later.guests[a.ID] == nil && later.since > stops[0].since && d.now < later.since+exposedDays*day {
-				add(Doubt{Kind: AnotherStop, Bed: bed, Name: d.keptName(later.person, later.name)})
+				add(Doubt{Kind: DoubtAnotherStop, Bed: bed, Name: d.keptName(later.person, later.name)})
 			}
 		}
 	}
@@ -114,3 +114,23 @@ func ResumeWarning(v command.View, subject core.ID) (string, error) {
 			"this person’s computer could show where they live, so speak to their leads." + unbooked, nil
 	})
 }
+
+// Doubt is something about a protected guest's nights that only her lead can check.
+type Doubt struct {
+	Kind    DoubtKind
+	Guest   core.ID
+	Org     string
+	Booking *core.Booking
+	Bed     core.Arrangement
+	Name    string
+}
+
+// DoubtKind says which fields of a Doubt apply.
+type DoubtKind uint8
+
+// The kinds.
+const (
+	DoubtLaterDeparture DoubtKind = iota // the stopped host has lengthened Booking
+	DoubtOldBed                          // she has left Bed, or it became a booking whose host is now stopped too
+	DoubtAnotherStop                     // Name has been stopped since, and Bed may be theirs
+)

@@ -97,7 +97,7 @@ func (d *desk) staysOf(guests []core.ID) map[core.ID][]stay {
 		}
 		_, open := d.stillNeeds(b)
 		open = open && t.Open && slices.Contains(b.Guests(), t.Guest)
-		all[t.Guest] = append(all[t.Guest], stay{b, RoomOf(r), open})
+		all[t.Guest] = append(all[t.Guest], stay{b, RoomPlaceOf(r), open})
 	}
 	return all
 }
@@ -200,4 +200,38 @@ func (d *desk) isRecorded(stays []stay, night core.Date) bool {
 	return slices.ContainsFunc(stays, func(b stay) bool {
 		return !d.stops().covers(b.room) && !b.ArrivedOn.IsZero() && b.ArrivedOn <= night && night < cmp.Or(b.LeftOn, b.Dates.To)
 	})
+}
+
+// Privacy is what the copies of stopped people mean for their guests.
+type Privacy struct {
+	Exposed []Exposed
+	Beds    []LateBed
+	Doubts  []Doubt
+}
+
+// Unbooked returns the nights of the beds that have no booking yet.
+func (p Privacy) Unbooked() (all []core.Range) {
+	for _, bed := range p.Beds {
+		if bed.Booking == nil {
+			all = append(all, bed.Days)
+		}
+	}
+	return all
+}
+
+// Exposed is a guest whose room may be on the computer of someone who is kept from her.
+type Exposed struct {
+	Guest  core.ID
+	People []string // by name
+	Urgent bool
+}
+
+// LateBed is a bed that was arranged outside Settle to keep it private, and can now be booked.
+type LateBed struct {
+	core.Arrangement
+	Guest    core.ID
+	Org      string
+	Booking  *core.Booking // for those nights, once there is one
+	Recorded bool          // its first night counts towards a stay already
+	Refused  bool          // a host has declined or cancelled those nights
 }

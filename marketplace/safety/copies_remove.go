@@ -61,7 +61,7 @@ func (d *desk) invited(orgs []string, displaced []Displaced) (all []Invited) {
 // staysWith includes a guest who was due, because her arrival may not have been recorded yet.
 func (d *desk) staysWith(stops []*stop, x *Displaced) bool {
 	b := x.Booking
-	if b == nil || !slices.ContainsFunc(stops, func(s *stop) bool { return s.covers(RoomOf(x.Room)) }) {
+	if b == nil || !slices.ContainsFunc(stops, func(s *stop) bool { return s.covers(RoomPlaceOf(x.Room)) }) {
 		return false
 	}
 	return !b.ArrivedOn.IsZero() || b.State == core.StateConfirmed && b.Dates.From <= d.today

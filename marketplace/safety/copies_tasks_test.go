@@ -13,8 +13,8 @@ import (
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/nights"
 	"settle.example/settle/marketplace/payment"
-	"settle.example/settle/marketplace/query"
 	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/safety"
 )
@@ -141,7 +141,7 @@ func TestRemovingTheirComputers(t *testing.T) {
 	w.remove()
 	w.refused(w.cora, remove, core.Refused, "no computers or invitations")
 	expect.Equal(t, must(w.lea.ArrivalDetail(t.Context(), w.ada)).Traceable, false)
-	expect.Len(t, w.tasks(w.cora, query.TaskKeeperGone), 0)
+	expect.Len(t, w.tasks(w.cora, command.TaskKeeperGone), 0)
 
 	w.Do(w.cora, safety.ResumePlacements{Subject: w.hana.Person, Note: "A misunderstanding."})
 	expect.NoError(t, w.lea.WithView(t.Context(), func(v command.View) error {
@@ -162,7 +162,7 @@ func TestTheLastRegistrarIsNotRemoved(t *testing.T) {
 	w.refused(w.cora, safety.RemoveComputers{Subject: w.hana.Person}, core.Refused, "no Settle registrar")
 	reg := w.join("Reg", core.RoleRegistrar)
 	w.remove()
-	advice := w.task(reg, query.TaskKeeperGone).Detail
+	advice := w.task(reg, command.TaskKeeperGone).Detail
 	expect.Contains(t, advice, "ask whoever removed it")
 	expect.Lacks(t, advice, "invite")
 }
@@ -240,12 +240,12 @@ func TestBookingLateGivesTheSameNightsAndRentAsBookingAtOnce(t *testing.T) {
 			w.Do(w.lea, bookings.MarkLeft{Booking: id, On: w.nights.To})
 			b := must(w.lea.BookingDetail(t.Context(), id)).Fold
 			expect.Equal(t, b.WholeStay().Nights(), 25)
-			expect.Equal(t, bookings.Total(&b), 32146)
-			for day, want := range map[core.Date]payment.Amounts{w.nights.From: {Nights: 3, Owed: 3858}, w.nights.To: {Nights: 22, Owed: 28288}} {
+			expect.Equal(t, nights.TotalRent(&b), 32146)
+			for day, want := range map[core.Date]payment.Charge{w.nights.From: {Nights: 3, Owed: 3858}, w.nights.To: {Nights: 22, Owed: 28288}} {
 				hosts := must(payment.ReadMonth(t.Context(), w.lea.Store, "RA2", day, w.today())).Hosts
 				hosts = slices.DeleteFunc(hosts, func(h payment.Host) bool { return h.Name != "Nora" })
 				expect.Len(t, hosts, 1)
-				expect.Equal(t, hosts[0].Amounts, want)
+				expect.Equal(t, hosts[0].Charge, want)
 			}
 		})
 	}
@@ -310,7 +310,7 @@ func TestALateBookingNeedsNoNotice(t *testing.T) {
 	w := withHana(t, core.RoleHost)
 	w.noras = w.list(w.lea, w.add("Omar", core.RoleHost), "8 Sample Street", func(f *core.RoomFacts) { f.NoticeDays, f.MinNights = 2, 25 })
 	isFoundFor := func(guest core.ID) bool {
-		hits := must(w.lea.FindRooms(t.Context(), core.RoomSearch{For: []core.ID{guest}, Dates: w.rest()}))
+		hits := must(w.lea.FindRooms(t.Context(), bookings.RoomSearch{For: []core.ID{guest}, Dates: w.rest()}))
 		return slices.ContainsFunc(hits, func(h bookings.RoomHit) bool { return h.Room == w.noras })
 	}
 	w.arrangeByPhone(3)

@@ -24,7 +24,7 @@ func (v *countingView) Opened(ref core.Ref) (map[core.Field]string, error) {
 func TestAnApprovalIsDecryptedOnArrivalOnlyToMergeIt(t *testing.T) {
 	w := markettest.NewWorld(t)
 	lead, host := w.Join("Lea Lead", "RA2", core.RoleLead), w.Join("Hana Host", "RA2", core.RoleHost)
-	changes := &safety.Changes{Lists: []command.SafetyKey{{List: safety.SafetyrowsApprovals, About: host.Person}}}
+	changes := &safety.Changes{Lists: []command.SafetyKey{{List: safety.ListApprovals, About: host.Person}}}
 	for i, check := range []safety.Checks{safety.CheckIdentity, safety.CheckReference} {
 		w.Founder.Do(safety.Approve{People: []core.ID{host.Person}, Checks: check})
 		v := &countingView{View: lead.View()}

@@ -19,14 +19,14 @@ func (Guards) Duties(v command.View, changes *Changes) ([]core.Draft, error) {
 			changed[key.List] = append(changed[key.List], key.About)
 		}
 		d.keepApprovals(changed)
-		d.keepStops(changes, changed[SafetyrowsStops])
-		if len(changed[Merges])+len(changed[SafetyrowsStops]) > 0 {
+		d.keepStops(changes, changed[ListStops])
+		if len(changed[ListMerges])+len(changed[ListStops]) > 0 {
 			d.stopOtherRecords()
 		}
-		if changes.Members || len(changed[SafetyrowsStops]) > 0 {
+		if changes.Members || len(changed[ListStops]) > 0 {
 			d.stopNamesakes()
 		}
-		if changes.Members || len(changed[SafetyrowsIncidents]) > 0 {
+		if changes.Members || len(changed[ListIncidents]) > 0 {
 			d.eachUnsharedIncident(d.copyForNewReaders)
 		}
 		answered := changes.Answered
@@ -44,9 +44,9 @@ func (Guards) Duties(v command.View, changes *Changes) ([]core.Draft, error) {
 }
 
 func (d *desk) keepApprovals(changed map[command.SafetyList][]core.ID) {
-	people := changed[SafetyrowsApprovals]
-	if len(changed[Policies]) > 0 {
-		for _, e := range d.listed(SafetyrowsApprovals, core.ID{}) {
+	people := changed[ListApprovals]
+	if len(changed[ListPolicies]) > 0 {
+		for _, e := range d.listed(ListApprovals, core.ID{}) {
 			people = append(people, e.Fact.(*core.MemberChecked).Person)
 		}
 	}
@@ -106,5 +106,25 @@ func (d *desk) eachUnsharedIncident(visit func(t *thread, read []*event, hidden 
 		if x := d.readIncident(t); x != nil && !x.reporterOnly {
 			visit(t, x.read, x.hidden)
 		}
+	}
+}
+
+// Changes is what has changed since the duties were last done.
+type Changes struct {
+	Acted        bool // the user has saved something
+	NewRoles     bool // this computer has just joined, or its user's roles have changed
+	Members      bool
+	Lists        []command.SafetyKey
+	Answered     []core.ID // bookings, which Lists leaves out
+	Rooms, Homes []core.ID
+	Labelled     bool // an entry has arrived that a stop kept from a lead
+	PlainConcern bool // a room has a booking whose plain reason is a safety concern
+}
+
+// NoteRoom records that a room was folded.
+func (c *Changes) NoteRoom(r *core.Room) {
+	c.Rooms = append(c.Rooms, r.ID)
+	for _, b := range r.Bookings {
+		c.PlainConcern = c.PlainConcern || b.Reason == core.ReasonSafety
 	}
 }

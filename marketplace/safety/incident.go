@@ -289,4 +289,4 @@ func (Guards) EndedForSafety(v command.View, booking core.ID) (bool, error) {
 }
 
 // hasThread reports whether an incident exists, whether or not the actor can read it.
-func (d *desk) hasThread(id core.ID) bool { return len(d.listed(SafetyrowsIncidents, id)) > 0 }
+func (d *desk) hasThread(id core.ID) bool { return len(d.listed(ListIncidents, id)) > 0 }

@@ -22,10 +22,10 @@ import (
 const guestsInANote = 100
 
 // KeptAway returns who must be kept from which guests, as far as this computer knows.
-func (Guards) KeptAway(v command.View) (*Rule, error) {
-	return withDesk(v, func(d *desk) (*Rule, error) {
+func (Guards) KeptAway(v command.View) (*KeptAwayRule, error) {
+	return withDesk(v, func(d *desk) (*KeptAwayRule, error) {
 		type key struct{}
-		return cached(d, key{}, func() *Rule {
+		return cached(d, key{}, func() *KeptAwayRule {
 			rule := d.ordersReceived()
 			for _, s := range d.stops().all {
 				for guest := range s.guests {
@@ -38,25 +38,25 @@ func (Guards) KeptAway(v command.View) (*Rule, error) {
 }
 
 // OrdersReceived is the part of KeptAway that can apply to the actor. It is quicker, because it opens no stops.
-func (Guards) OrdersReceived(v command.View) (*Rule, error) {
-	return withDesk(v, func(d *desk) (*Rule, error) {
+func (Guards) OrdersReceived(v command.View) (*KeptAwayRule, error) {
+	return withDesk(v, func(d *desk) (*KeptAwayRule, error) {
 		type key struct{}
 		return cached(d, key{}, d.ordersReceived), nil
 	})
 }
 
-func (d *desk) orderOf(s *stop, guest core.ID) Order {
-	return Order{Stop: s.id, People: s.hidden, Computers: d.addedBy(s.hidden), Seen: s.guests[guest], Since: s.since}
+func (d *desk) orderOf(s *stop, guest core.ID) KeptAwayOrder {
+	return KeptAwayOrder{Stop: s.id, People: s.hidden, Computers: d.addedBy(s.hidden), Seen: s.guests[guest], Since: s.since}
 }
 
-func (d *desk) ordersReceived() *Rule {
-	rule := &Rule{Orders: map[core.ID][]Order{}, Ended: map[core.ID]bool{}}
+func (d *desk) ordersReceived() *KeptAwayRule {
+	rule := &KeptAwayRule{Orders: map[core.ID][]KeptAwayOrder{}, Ended: map[core.ID]bool{}}
 	for _, t := range d.threads(core.NoteStop, core.ID{}) {
 		rule.Ended[t.id] = d.ended(t, nil)
-		latest := map[core.ID]Order{}
+		latest := map[core.ID]KeptAwayOrder{}
 		for _, x := range t.events {
 			if len(factOf(x.entries[0]).Readers) == 0 && d.openEvent(x) && x.fields[fieldAct] == actOrder {
-				latest[x.fields.id(fieldGuests)] = Order{
+				latest[x.fields.id(fieldGuests)] = KeptAwayOrder{
 					Stop: t.id, People: x.ids(fieldHidden), Computers: x.devices(fieldComputers), Seen: ParseSeen(x.fields[fieldSeen]),
 					Since: t.events[0].entries[0].Clock.Instant(),
 				}
@@ -114,8 +114,8 @@ func (d *desk) currentGuests(s *stop, orgs []string) []*core.Arrival {
 	return d.currentAmong(maps.Keys(s.guests), orgs)
 }
 
-func (d *desk) currentAmong(theGuests iter.Seq[core.ID], orgs []string) (all []*core.Arrival) {
-	for _, guest := range slices.SortedFunc(theGuests, compareIDs) {
+func (d *desk) currentAmong(listed iter.Seq[core.ID], orgs []string) (all []*core.Arrival) {
+	for _, guest := range slices.SortedFunc(listed, compareIDs) {
 		a, err := d.Arrival(guest)
 		if d.found(err) && !a.Closed && d.today <= a.Facts.At.Date()+guests.JourneyLasts &&
 			(d.isCoordinator() || slices.Contains(orgs, a.Facts.Org)) {
@@ -165,7 +165,7 @@ func (Guards) KeptAwayDuties(
 	v command.View, index command.TieIndex, changes *Changes, changed map[core.ID]bool,
 ) ([]core.Draft, error) {
 	everyone := changes.Members || slices.ContainsFunc(changes.Lists, func(k command.SafetyKey) bool {
-		return k.List == SafetyrowsStops || k.List == Merges || k.List == SafetyrowsIncidents
+		return k.List == ListStops || k.List == ListMerges || k.List == ListIncidents
 	})
 	if !isStaff(v.Actor()) || !everyone && len(changed) == 0 {
 		return nil, nil

@@ -72,7 +72,7 @@ func (s *scheme) keepAway(d *markettest.Device, others ...command.Tie) {
 
 func TestAStoppedHostIsKeptFromTheirGuestUntilPlacementsResume(t *testing.T) {
 	s := newScheme(t)
-	orders := func(d *markettest.Device) []safety.Order {
+	orders := func(d *markettest.Device) []safety.KeptAwayOrder {
 		rule, err := safety.Guards{}.KeptAway(keyHolder{d.View(), s})
 		expect.NoError(t, err)
 		return rule.Orders[s.ada]

@@ -96,7 +96,7 @@ func (c CarryChecks) Decide(v command.View) ([]core.Draft, error) {
 func (d *desk) homesAt(home place, of, other core.ID) (same []place) {
 	for _, seen := range d.roomsOf(of) {
 		for _, r := range d.roomsOf(other) {
-			if d.houseOf(seen) == home && matches(d.addressOf(seen), d.addressOf(r), rooms.IsSame) {
+			if d.houseOf(seen) == home && matches(d.addressOf(seen), d.addressOf(r), rooms.IsSameAddress) {
 				same = with(same, d.houseOf(r))
 			}
 		}

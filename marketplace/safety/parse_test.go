@@ -26,9 +26,9 @@ func TestSameAddress(t *testing.T) {
 		{"Flat 1", "Flat 1, 12 High Street", false},
 		{"", "", false},
 	} {
-		expect.Equal(t, matches(inDistrict(c.a, "GU2"), inDistrict(c.b, "GU2"), rooms.MayBeSame), c.same, c.a, c.b)
+		expect.Equal(t, matches(inDistrict(c.a, "GU2"), inDistrict(c.b, "GU2"), rooms.MayBeSameAddress), c.same, c.a, c.b)
 	}
-	expect.Equal(t, matches(inDistrict("12 High Street", "GU2"), inDistrict("12 High Street", "KT1"), rooms.MayBeSame), false)
+	expect.Equal(t, matches(inDistrict("12 High Street", "GU2"), inDistrict("12 High Street", "KT1"), rooms.MayBeSameAddress), false)
 }
 
 func TestAnAddressThatAnEarlierVersionStoredIsReadLikeAnyOther(t *testing.T) {
@@ -36,7 +36,7 @@ func TestAnAddressThatAnEarlierVersionStoredIsReadLikeAnyOther(t *testing.T) {
 	for address, want := range map[string]bool{
 		"14 Acacia Avenue, Stoughton, Guildford, GU2 7XX": true, "14 Accacia Ave, Surrey, GU2 7XX": true, "16 Acacia Avenue, GU2 7XX": false,
 	} {
-		expect.Equal(t, matches(stored, inDistrict(address, "GU2"), rooms.MayBeSame), want, address)
+		expect.Equal(t, matches(stored, inDistrict(address, "GU2"), rooms.MayBeSameAddress), want, address)
 	}
 }
 

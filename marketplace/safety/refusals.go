@@ -55,7 +55,7 @@ func (d *desk) refuseMoreNights(room core.ID, lengthens func(*core.Booking) bool
 	orders := d.ordersReceived().Orders
 	for _, b := range r.Bookings {
 		for _, guest := range b.Guests() {
-			if lengthens(b) && slices.ContainsFunc(orders[guest], func(o Order) bool { return o.Keeps(d.me) }) {
+			if lengthens(b) && slices.ContainsFunc(orders[guest], func(o KeptAwayOrder) bool { return o.Keeps(d.me) }) {
 				return core.Errorf(core.NotAllowed, "The guest’s lead needs to make this change. "+
 					"Send them a message from the booking.")
 			}

@@ -51,7 +51,7 @@ func (d *desk) stops() *stopList {
 	if !isStaff(d.me) {
 		return &stopList{}
 	}
-	return cached(d, SafetyrowsStops, func() *stopList {
+	return cached(d, ListStops, func() *stopList {
 		l := &stopList{people: map[core.ID]bool{}, homes: map[core.ID]bool{}, rooms: map[core.ID]bool{}}
 		for _, t := range d.threads(core.NoteStop, core.ID{}) {
 			switch s := d.readStop(t); {
@@ -261,7 +261,7 @@ func Resumptions(v command.View) ([]Resumption, error) {
 		if !d.isCoordinator() {
 			return nil, nil
 		}
-		for _, e := range slices.Backward(d.listed(SafetyrowsStops, core.ID{})) {
+		for _, e := range slices.Backward(d.listed(ListStops, core.ID{})) {
 			if factOf(e).Open != core.SwitchOff {
 				continue
 			}

@@ -23,7 +23,7 @@ type scheme struct {
 
 func newScheme(t *testing.T, hostRoles ...core.Roles) *scheme {
 	t.Helper()
-	s := &scheme{t: t, World: markettest.NewWorldWith(t, markettest.Options{Founding: func(f *rooms.Founding) {
+	s := &scheme{t: t, World: markettest.NewWorldWith(t, markettest.Options{Founding: func(f *rooms.SystemFounding) {
 		f.Person, f.Org, f.Roles = "Cora Coordinator", "RTP", core.RoleCoordinator|core.RoleRegistrar
 	}})}
 	roles := core.RoleHost

@@ -19,8 +19,8 @@ import (
 	"settle.example/settle/marketplace/safety"
 )
 
-// Source has the scheme's details.
-type Source interface {
+// AppealSource has the scheme's details.
+type AppealSource interface {
 	PaymentFacts(ctx context.Context, org string) (bookings.PaymentFacts, error)
 	Words(ctx context.Context, org string) (command.Words, error)
 	WithView(ctx context.Context, f func(command.View) error) error
@@ -43,8 +43,8 @@ type Appeal struct {
 	whenPaid string
 }
 
-// AppealRead returns the appeal of the user's own trust.
-func AppealRead(ctx context.Context, from Source, ref *assets.Reference, me command.Me) (Appeal, error) {
+// ReadAppeal returns the appeal of the user's own trust.
+func ReadAppeal(ctx context.Context, from AppealSource, ref *assets.Reference, me command.Me) (Appeal, error) {
 	a := Appeal{me: me, trust: ref.OrganisationName(me.Org)}
 	if !me.Roles.Has(core.RoleLead | core.RoleCoordinator) {
 		return a, core.Errorf(core.NotAllowed, "Only a lead or a coordinator can make an appeal to staff.")
@@ -95,7 +95,7 @@ var phoneNumber = regexp.MustCompile(`^\+?([ ()-]{0,2}\d){10,15}$`)
 
 // Writer returns what writes the appeal in the format of a file's name. A refusal names the field to correct.
 func (a Appeal) Writer(path string) (func(io.Writer) error, error) {
-	formats := map[string]func(*content, io.Writer) error{".pdf": writePoster, ".html": writePage, ".eml": writeEmail}
+	formats := map[string]func(*appealContent, io.Writer) error{".pdf": writePoster, ".html": writeAppealPage, ".eml": writeAppealEmail}
 	write := formats[strings.ToLower(filepath.Ext(path))]
 	area, capped := region.AreaNamed(a.Areas(), a.Area)
 	switch {

@@ -14,7 +14,7 @@ import (
 //go:embed *.tmpl
 var templates embed.FS
 
-func writeHTML(name string, c *content, w io.Writer) error {
+func writeTemplate(name string, c *appealContent, w io.Writer) error {
 	t, err := template.New(name).Funcs(template.FuncMap{
 		"street": street,
 		"lines":  strings.Lines,
@@ -26,12 +26,14 @@ func writeHTML(name string, c *content, w io.Writer) error {
 	return t.Execute(w, c)
 }
 
-func writePage(c *content, w io.Writer) error { return writeHTML("page.html.tmpl", c, w) }
+func writeAppealPage(c *appealContent, w io.Writer) error {
+	return writeTemplate("page.html.tmpl", c, w)
+}
 
-// writeEmail has its own layout, because mail programs ignore style sheets and SVG. It attaches the poster.
-func writeEmail(c *content, w io.Writer) error {
+// writeAppealEmail has its own layout, because mail programs ignore style sheets and SVG. It attaches the poster.
+func writeAppealEmail(c *appealContent, w io.Writer) error {
 	var page, poster bytes.Buffer
-	if err := writeHTML("email.html.tmpl", c, &page); err != nil {
+	if err := writeTemplate("email.html.tmpl", c, &page); err != nil {
 		return err
 	}
 	if err := writePoster(c, &poster); err != nil {
@@ -39,11 +41,11 @@ func writeEmail(c *content, w io.Writer) error {
 	}
 	return email.Draft{
 		ReplyTo: c.Offer.To, Subject: c.subject, Body: c.plainText(), HTML: page.String(),
-		Files: []email.File{{Name: "spare-room-poster.pdf", MediaType: "application/pdf", Content: poster.Bytes()}},
+		Files: []email.Attachment{{Name: "spare-room-poster.pdf", MediaType: "application/pdf", Content: poster.Bytes()}},
 	}.Write(w)
 }
 
-func (c *content) plainText() string {
+func (c *appealContent) plainText() string {
 	all := []string{
 		c.Title, c.Why, fmt.Sprintf("%s %s a week. %s %s", c.Earn, c.Sum, c.Example, c.Basis),
 		"To offer a room, reply with these lines filled in, or email them to " + c.Offer.To + ". " + c.Assurance, c.Offer.Body, c.Next,

@@ -44,7 +44,7 @@ func street() []shape {
 }
 
 // Squares returns the top left corner of each dark square of the QR code.
-func (c *content) Squares() (dark []point) {
+func (c *appealContent) Squares() (dark []point) {
 	for y, row := range c.Code {
 		for x, isDark := range row {
 			if isDark {

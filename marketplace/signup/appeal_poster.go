@@ -27,13 +27,13 @@ const (
 // poster embeds the document, which keeps the first error and ignores what follows.
 type poster struct {
 	*fpdf.Fpdf
-	says        *content
+	says        *appealContent
 	body        float64 // the size of ordinary text, in points
 	left, right float64 // of the column that is being written
 }
 
 // writePoster uses the largest text that fits on one page.
-func writePoster(c *content, w io.Writer) error {
+func writePoster(c *appealContent, w io.Writer) error {
 	for size := 10.25; size >= 7; size -= 0.25 {
 		p := newPoster(c, size)
 		p.banner()
@@ -48,7 +48,7 @@ func writePoster(c *content, w io.Writer) error {
 	return core.Errorf(core.Refused, "The appeal does not fit on one page. Save it as a web page instead.")
 }
 
-func newPoster(c *content, size float64) *poster {
+func newPoster(c *appealContent, size float64) *poster {
 	p := &poster{Fpdf: fpdf.New("P", "mm", "A4", ""), says: c, body: size}
 	p.AddUTF8FontFromBytes("sans", "", liberationsansregular.TTF)
 	p.AddUTF8FontFromBytes("sans", "B", liberationsansbold.TTF)
@@ -72,7 +72,7 @@ func (p *poster) banner() {
 	p.write(min(12, (textWidth-1)/p.GetStringWidth(printable(p.says.From))), paleYellow, bold(p.says.From))
 	p.column(textLeft, 23, 98)
 	p.write(36, white, bold(strings.Replace(p.says.Title, " a ", " a\u00a0", 1)))
-	p.write(13, white, appealPlain(p.says.Why))
+	p.write(13, white, regular(p.says.Why))
 }
 
 func (p *poster) earnings() {
@@ -89,7 +89,7 @@ func (p *poster) earnings() {
 	p.Text(afterSum, baseline, " a week")
 	p.SetY(baseline + 3.5)
 	p.write(11, ink, p.says.Example...)
-	p.write(10.5, grey, appealPlain(p.says.Basis))
+	p.write(10.5, grey, regular(p.says.Basis))
 }
 
 func (p *poster) invitation() {
@@ -109,7 +109,7 @@ func (p *poster) invitation() {
 	p.DrawPath("F")
 	p.column(codeLeft+codeSide+4, cardTop+6, 39)
 	p.write(15, darkBlue, bold("Scan to "), span{"offer\u00a0a\u00a0room", p.says.Link, true})
-	p.write(11, ink, appealPlain(p.says.How))
+	p.write(11, ink, regular(p.says.How))
 	p.write(11, ink, bold(p.says.Assurance))
 }
 
@@ -124,7 +124,7 @@ func (p *poster) steps(top float64) (bottom float64) {
 		p.column(x+10, y, width-12)
 		p.write(p.body, ink, bold(p.says.Steps[i].Heading))
 		p.SetY(p.GetY() - 1)
-		p.write(p.body, ink, appealPlain(p.says.Steps[i].Text))
+		p.write(p.body, ink, regular(p.says.Steps[i].Text))
 		x, bottom = x+width, max(bottom, p.GetY())
 	}
 	return bottom
@@ -150,13 +150,13 @@ func (p *poster) needsAndTax(top float64) (bottom float64) {
 
 func (p *poster) ending(top float64) (bottom float64) {
 	p.column(textLeft, top+3, textWidth)
-	p.write(p.body, ink, append(slices.Clip(p.says.Help), appealPlain(" "+helpWithoutLinks()))...)
+	p.write(p.body, ink, append(slices.Clip(p.says.Help), regular(" "+helpWithoutLinks()))...)
 	p.write(p.body, ink, p.says.Questions...)
 	bottom = p.GetY() + 2
 	p.SetDrawColor(rgb(blue))
 	p.SetLineWidth(0.4)
 	p.RoundedRect(cardLeft, top, cardWidth, bottom-top, corner, "1234", "D")
 	p.SetY(bottom + 3)
-	p.write(p.body-2, grey, appealPlain(strings.Join(p.says.SmallPrint, " ")))
+	p.write(p.body-2, grey, regular(strings.Join(p.says.SmallPrint, " ")))
 	return p.GetY()
 }

@@ -52,7 +52,7 @@ func TestEachLinkOpensAnOfferThatCanBeRead(t *testing.T) {
 		query, err := url.ParseQuery(html.UnescapeString(link[1]))
 		expect.NoError(t, err)
 		blank := query.Get("body")
-		answers, err := Read(strings.Replace(blank, "name: ", "name: Priya Nair", 1) + blank)
+		answers, err := ReadOffers(strings.Replace(blank, "name: ", "name: Priya Nair", 1) + blank)
 		expect.NoError(t, err)
 		expect.Len(t, answers.Rows, 1)
 		expect.Equal(t, answers.Rows[0].Cells[:2], []string{"Priya Nair", "St Anne's & Wey Trust"})
@@ -63,7 +63,7 @@ func TestTheEmailHasABlankOfferAndAOnePagePoster(t *testing.T) {
 	a := example()
 	a.checks, a.trust = safety.AllChecks, strings.Repeat("Long ", 24)
 	email := saved(t, a, "a.EML")
-	_, err := Read(email)
+	_, err := ReadOffers(email)
 	expect.Contains(t, core.Sentence(err), "has not been filled in")
 	files := Attachments([]byte(email))
 	expect.Len(t, files, 1)
@@ -89,7 +89,7 @@ func TestAReplyHasTheQuestionsAndOnlyHerWordsAreKept(t *testing.T) {
 	c, err := a.content()
 	expect.NoError(t, err)
 	var page strings.Builder
-	expect.NoError(t, writeHTML("email.html.tmpl", c, &page))
+	expect.NoError(t, writeTemplate("email.html.tmpl", c, &page))
 	const header = "From: priya@example.org\nContent-Type: "
 	const attribution = "On 4 Jan 2027, at 09:00, Ann <ann@example.org> wrote:"
 	for name, reply := range map[string]string{
@@ -98,7 +98,7 @@ func TestAReplyHasTheQuestionsAndOnlyHerWordsAreKept(t *testing.T) {
 		"inside":     "text/plain\n\n" + attribution + "\n" + strings.Replace(c.plainText(), "optional.", "optional. Ladies only", 1),
 		"below":      "text/plain\n\n" + attribution + strings.ReplaceAll("\n"+c.plainText(), "\n", "\n> ") + "\nLadies only",
 	} {
-		answers, err := Read(header + strings.Replace(reply, "full name: ", "full name: Priya Nair", 1))
+		answers, err := ReadOffers(header + strings.Replace(reply, "full name: ", "full name: Priya Nair", 1))
 		expect.NoError(t, err, name)
 		expect.Equal(t, answers.Rows[0].Words, "Ladies only", name)
 		expect.Equal(t, answers.Rows[0].Sender, "priya@example.org", name)

@@ -24,8 +24,8 @@ type span struct {
 
 type paragraph []span
 
-func appealPlain(text string) span { return span{Text: text} }
-func bold(text string) span        { return span{Text: text, Bold: true} }
+func regular(text string) span { return span{Text: text} }
+func bold(text string) span    { return span{Text: text, Bold: true} }
 
 type section struct {
 	Heading    string
@@ -34,8 +34,8 @@ type section struct {
 
 type step struct{ Heading, Text string }
 
-// content is what all 3 formats say.
-type content struct {
+// appealContent is what all 3 formats say.
+type appealContent struct {
 	From, Title, Why string
 	Earn, Sum, Basis string
 	Example          paragraph
@@ -56,20 +56,20 @@ type content struct {
 // exampleWeeks is the length of stay that earnings are shown for.
 const exampleWeeks = 8
 
-func (a Appeal) content() (*content, error) {
+func (a Appeal) content() (*appealContent, error) {
 	week, _ := a.cap.LimitWith(a.Area, core.IncludesBills)
 	example := fmt.Sprintf("%s for %d weeks", pounds(week*exampleWeeks/10_00*10_00), exampleWeeks)
-	c := &content{
+	c := &appealContent{
 		From: cmp.Or(a.me.OrgName, a.trust), Title: "Do you have a spare room?",
 		Why:  "Give a colleague from overseas a home for their first weeks here.",
 		Earn: "You could earn up to", Sum: week.String(), Basis: a.basis(week),
-		Example: paragraph{appealPlain("That is about "), bold(example), appealPlain(".")},
+		Example: paragraph{regular("That is about "), bold(example), regular(".")},
 		Offer:   BlankRoom(a.Mailbox, a.trust),
 		How:     "This opens an email with 6 short questions. You do not need an app.", Assurance: "You can still say no later.",
-		Next: "What happens next", Steps: a.steps(), Needs: needs(), Tax: a.tax(week), Help: a.otherHelp(), Questions: a.questions(),
+		Next: "What happens next", Steps: a.steps(), Needs: hostNeeds(), Tax: a.tax(week), Help: a.otherHelp(), Questions: a.questions(),
 		SmallPrint: []string{
 			strings.ReplaceAll(Privacy, "\n\n", " "),
-			"Figures for " + a.today.Long() + ". This is not tax advice. " + rooms.StaleNote(a.today, "rent_a_room_limit", "council_tax"),
+			"Figures for " + a.today.Long() + ". This is not tax advice. " + rooms.StaleRuleNote(a.today, "rent_a_room_limit", "council_tax"),
 		},
 		made: a.today.Time(),
 	}
@@ -125,10 +125,10 @@ func whoPays(t core.PaymentTerms, monthly string) string {
 	return "We usually pay for a colleague’s first " + plural.Of(t.Nights, "night") + ". " + monthly + " Then your guest " + guest
 }
 
-func needs() section {
+func hostNeeds() section {
 	s := section{Heading: "What you need"}
 	for _, need := range offering.NeededInAnyScheme() {
-		s.Paragraphs = append(s.Paragraphs, paragraph{appealPlain(need)})
+		s.Paragraphs = append(s.Paragraphs, paragraph{regular(need)})
 	}
 	return s
 }
@@ -145,11 +145,11 @@ func (a Appeal) tax(week core.Pence) section {
 	councilTax, _, _ := strings.Cut(rooms.RuleText(a.today, "council_tax"), ".")
 	return section{"Will you pay tax?", []paragraph{
 		{
-			appealPlain("The first "), bold(pounds(limit) + " in a tax year is tax-free"),
-			appealPlain(" for a furnished room in your main home. It is " + pounds(shared) + " if someone else also gets rent from your home."),
+			regular("The first "), bold(pounds(limit) + " in a tax year is tax-free"),
+			regular(" for a furnished room in your main home. It is " + pounds(shared) + " if someone else also gets rent from your home."),
 		},
-		{appealPlain(bills)},
-		{appealPlain(councilTax + ".")},
+		{regular(bills)},
+		{regular(councilTax + ".")},
 	}}
 }
 
@@ -158,8 +158,8 @@ func (a Appeal) otherHelp() paragraph {
 		return span{Text: text, Link: BlankHelp(a.Mailbox, a.trust, kind).Link().String()}
 	}
 	return paragraph{
-		bold("No spare room?"), appealPlain(" You could "), offer("meet someone at the airport", core.OfferPickup),
-		appealPlain(" or "), offer("be a buddy", core.OfferBuddy), appealPlain("."),
+		bold("No spare room?"), regular(" You could "), offer("meet someone at the airport", core.OfferPickup),
+		regular(" or "), offer("be a buddy", core.OfferBuddy), regular("."),
 	}
 }
 
@@ -171,9 +171,9 @@ func helpWithoutLinks() string {
 func (a Appeal) questions() paragraph {
 	email := span{Text: a.Mailbox, Link: Email{To: a.Mailbox}.Link().String()}
 	if a.Phone == "" {
-		return paragraph{bold("Questions?"), appealPlain(" Email " + a.me.Name + " at "), email, appealPlain(".")}
+		return paragraph{bold("Questions?"), regular(" Email " + a.me.Name + " at "), email, regular(".")}
 	}
 	digits := strings.NewReplacer("(0)", "", " ", "", "(", "", ")", "", "-", "").Replace(a.Phone)
 	phone := span{Text: a.Phone, Link: "tel:" + digits}
-	return paragraph{bold("Questions?"), appealPlain(" Call " + a.me.Name + " on "), phone, appealPlain(" or email "), email, appealPlain(".")}
+	return paragraph{bold("Questions?"), regular(" Call " + a.me.Name + " on "), phone, regular(" or email "), email, regular(".")}
 }

@@ -49,7 +49,7 @@ func EstimateFor(ref *assets.Reference, postcode string, today core.Date) (Estim
 			"Check the postcode. If it is correct, ask your trust whether you can host.", outcode)
 	}
 	withBills, _ := policy.LimitWith(area, core.IncludesBills)
-	return Estimate{Area: area, Week: week, WithBills: withBills, Doubt: doubt, basis: rooms.Basis(&policy, area, 0), on: today}, nil
+	return Estimate{Area: area, Week: week, WithBills: withBills, Doubt: doubt, basis: rooms.CapBasis(&policy, area, 0), on: today}, nil
 }
 
 // Headline gives the figure.

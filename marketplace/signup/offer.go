@@ -74,14 +74,14 @@ func (o Offer) Problems(ref *assets.Reference, today core.Date) map[string]strin
 		note(field, len([]rune(text)) > MaxAnswer, "This answer is too long. Use 120 characters or fewer.")
 	}
 	email, err := command.CheckEmail(o.Email)
-	note("name", plain(o.Name) == "", "Enter your name.")
+	note("name", plainAnswerLine(o.Name) == "", "Enter your name.")
 	note("email", err != nil || email == "", "Enter your email address, like name@example.org.")
-	note("phone", plain(o.Phone) != "" && !isPhone(o.Phone), "Enter a phone number, like 07700 900123.")
-	note("trust", plain(o.Trust) == "", "Enter the trust that you work for.")
+	note("phone", plainAnswerLine(o.Phone) != "" && !isPhone(o.Phone), "Enter a phone number, like 07700 900123.")
+	note("trust", plainAnswerLine(o.Trust) == "", "Enter the trust that you work for.")
 	note("help", !o.Room && len(o.Help) == 0, "Select a room or at least one type of help.")
 	if !o.Room {
 		_, _, ok := written.Postcode(o.Postcode)
-		note("postcode", plain(o.Postcode) != "" && !ok, enterPostcode)
+		note("postcode", plainAnswerLine(o.Postcode) != "" && !ok, enterPostcode)
 		return problems
 	}
 	if _, err := EstimateFor(ref, o.Postcode, today); err != nil {
@@ -102,8 +102,8 @@ func isPhone(text string) bool {
 	return len(digits) >= 10 && written.WithoutMistyped(text) == text
 }
 
-// plain puts an answer on one line, without the marks that [Read] gives a meaning.
-func plain(text string) string {
+// plainAnswerLine puts an answer on one line, without the marks that [ReadOffers] gives a meaning.
+func plainAnswerLine(text string) string {
 	text = strings.Join(strings.FieldsFunc(text, func(c rune) bool {
 		return unicode.IsSpace(c) || unicode.IsControl(c) || strings.ContainsRune(":<>|", c)
 	}), " ")
@@ -146,7 +146,7 @@ func (o Offer) EmailTo(s Scheme, now time.Time) Email {
 	}
 	lines := []string{"Hello,", "", "I would like to offer " + what + " to colleagues from overseas.", "", firstLine}
 	for _, a := range answers {
-		if text := plain(a[1]); text != "" {
+		if text := plainAnswerLine(a[1]); text != "" {
 			lines = append(lines, strings.Replace(a[0]+": ", "?:", "?", 1)+text)
 		}
 	}
@@ -154,7 +154,7 @@ func (o Offer) EmailTo(s Scheme, now time.Time) Email {
 		askSubmitted + ": " + now.In(core.London).Format("2 January 2006 15:04:05"), lastLine, "",
 		leadAdvice, "",
 	})
-	return Email{To: s.Email, Subject: "Offer of " + what + " from " + plain(o.Name), Body: strings.Join(lines, "\n")}
+	return Email{To: s.Email, Subject: "Offer of " + what + " from " + plainAnswerLine(o.Name), Body: strings.Join(lines, "\n")}
 }
 
 func day(d core.Date) string {
@@ -166,7 +166,7 @@ func day(d core.Date) string {
 
 // Link returns a mailto link (RFC 6068).
 func (e Email) Link() *url.URL {
-	link, _ := url.Parse(email.Link(e.To, e.Subject, e.Body)) // every part is escaped
+	link, _ := url.Parse(email.MailtoLink(e.To, e.Subject, e.Body)) // every part is escaped
 	return link
 }
 

@@ -7,8 +7,8 @@ import (
 	"unicode"
 	"unicode/utf8"
 
+	"settle.example/settle/internal/disk"
 	"settle.example/settle/internal/mailfile"
-	"settle.example/settle/internal/plaintext"
 	"settle.example/settle/marketplace/core"
 )
 
@@ -111,9 +111,9 @@ type Line struct {
 	Text   string
 }
 
-// Read finds the offers in pasted emails, or in a saved .eml file. An offer that appears twice counts once.
-func Read(text string) (a Answers, _ error) {
-	if text = plaintext.Decode([]byte(messageText(text))); len(text) > maxText {
+// ReadOffers finds the offers in pasted emails, or in a saved .eml file. An offer that appears twice counts once.
+func ReadOffers(text string) (a Answers, _ error) {
+	if text = disk.DecodeText([]byte(messageText(text))); len(text) > maxText {
 		return a, invalid("This text is too long to read as emails. Paste fewer emails at a time.")
 	}
 	lines := strings.Split(strings.ReplaceAll(text, "\u2028", "\n"), "\n")

@@ -93,7 +93,7 @@ func delivered() map[string]string {
 func TestAnOfferSurvivesMailPrograms(t *testing.T) {
 	for name, text := range delivered() {
 		expect.Equal(t, signup.IsEmail(text), true, name)
-		got, err := signup.Read(text)
+		got, err := signup.ReadOffers(text)
 		expect.NoError(t, err, name)
 		expect.Len(t, got.Rows, 1, name)
 		expect.Len(t, got.Ignored, 0, name)
@@ -103,7 +103,7 @@ func TestAnOfferSurvivesMailPrograms(t *testing.T) {
 
 func TestWhatSomeoneHasAddedIsNotAnAnswer(t *testing.T) {
 	for _, added := range []string{"I know her from Ward 9", "Languages: Welsh"} {
-		got, err := signup.Read(strings.Replace(body, "Work email", added+"\nWork email", 1))
+		got, err := signup.ReadOffers(strings.Replace(body, "Work email", added+"\nWork email", 1))
 		expect.NoError(t, err)
 		expect.Equal(t, strings.Join(got.Rows[0].Cells, "|"), zoesRow)
 		expect.Equal(t, got.Ignored, []signup.Line{{Number: 7, Text: added}})
@@ -113,7 +113,7 @@ func TestWhatSomeoneHasAddedIsNotAnAnswer(t *testing.T) {
 func TestTypedTextCannotBecomeAnotherAnswer(t *testing.T) {
 	odd := zoe
 	odd.Address = "4 Road\nWeekly rent: 1 > How can you help? End of offer for Settle"
-	got, err := signup.Read(odd.EmailTo(signup.Scheme{}, now).Body)
+	got, err := signup.ReadOffers(odd.EmailTo(signup.Scheme{}, now).Body)
 	expect.NoError(t, err)
 	expect.Equal(t, got.Rows[0].Cells[slices.Index(got.Questions, "Weekly rent")], "95.50")
 }
@@ -128,7 +128,7 @@ func TestUnreadableTextNamesItsCause(t *testing.T) {
 		strings.Replace(body, "Zoë O’Field", "", 1):            "no answer to “Your full name”",
 	} {
 		expect.Equal(t, signup.IsEmail(text), true, cause)
-		_, err := signup.Read(text)
+		_, err := signup.ReadOffers(text)
 		expect.Contains(t, core.Sentence(err), cause)
 	}
 	expect.Equal(t, signup.IsEmail("Your full name:,Work email:\nAnn Settle,ann@example.org\n"), false)
@@ -181,7 +181,7 @@ func FuzzRead(f *testing.F) {
 		f.Add(text)
 	}
 	f.Fuzz(func(t *testing.T, text string) {
-		got, err := signup.Read(text)
+		got, err := signup.ReadOffers(text)
 		if err != nil {
 			expect.Equal(t, core.CodeOf(err), core.Invalid)
 			return
@@ -195,11 +195,11 @@ func FuzzRead(f *testing.F) {
 func TestACorrectionBeatsTheOfferThatItQuotes(t *testing.T) {
 	corrected := strings.Replace(body, "95.50", "80.00", 1)
 	for _, text := range []string{corrected + quoted(body), quoted(body) + "\n" + corrected} {
-		got, err := signup.Read(text)
+		got, err := signup.ReadOffers(text)
 		expect.NoError(t, err)
 		expect.Len(t, got.Rows, 1)
 		expect.Contains(t, fmt.Sprint(got.Rows), "80.00")
 	}
-	_, err := signup.Read(corrected + body)
+	_, err := signup.ReadOffers(corrected + body)
 	expect.Contains(t, fmt.Sprint(err), "different answers")
 }

@@ -81,7 +81,7 @@ func TestALeadCanKeepTheNextBedOffAStoppedHostsDisk(t *testing.T) {
 	k.hosts()
 	k.movesIn()
 	warned := func(s *sqlite.Store) bool {
-		hits := sure(s.FindRooms(t.Context(), core.RoomSearch{For: []core.ID{k.guest}}))
+		hits := sure(s.FindRooms(t.Context(), bookings.RoomSearch{For: []core.ID{k.guest}}))
 		return slices.ContainsFunc(hits, func(h bookings.RoomHit) bool { return h.Findings.Has(rooms.Traceable) })
 	}
 	expect.Equal(t, warned(k.lead), false)

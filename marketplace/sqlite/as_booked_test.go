@@ -16,7 +16,7 @@ func TestAHostWhoIsALeadIsNotShownThatTheirRoomWasPaidAsBooked(t *testing.T) {
 	evenAll(t, b.founder, b.lead, hostAndLead)
 	hers := b.lodgeNextTo(sure(hostAndLead.Me(t.Context())).Person)
 	nights := func(reader *sqlite.Store) int {
-		return sure(reader.Nights(t.Context(), nights.NightsFilter{}))[0].Nights
+		return sure(reader.Nights(t.Context(), nights.Filter{}))[0].Nights
 	}
 	before, empty := nights(b.lead), core.Range{From: b.dates.From + 1, To: b.dates.From + 3}
 	chosen := []core.PaidAsBooked{{Booking: hers, Nights: empty}}

@@ -85,7 +85,7 @@ func saveBackup(file string, pages io.Reader, readers []identity.Recipient) erro
 	}
 	err := writeBackup(part, pages, readers)
 	if err == nil {
-		err = disk.RetryOrCopy(part, file)
+		err = disk.RenameOrCopy(part, file)
 	}
 	if err != nil {
 		return errors.Join(err, removeIfExists(part))

@@ -45,7 +45,7 @@ func TestSearchesDecryptNoAnswers(t *testing.T) {
 	expect.NoError(t, reader.Close())
 	reader = sure(sqlite.Open(ctx, dir, sqlite.Options{Now: c.Now}))
 	t.Cleanup(closing(t, reader))
-	expect.Len(t, sure(reader.FindRooms(ctx, core.RoomSearch{})), 0)
+	expect.Len(t, sure(reader.FindRooms(ctx, bookings.RoomSearch{})), 0)
 	expect.Equal(t, sure(reader.Decrypted(ctx, stop)), 1)
 	expect.Equal(t, sure(reader.Decrypted(ctx, answers, incident)), 0)
 	expect.Len(t, sure(reader.Market(ctx)).People, 1)

@@ -129,7 +129,7 @@ func TestListingsThatMayBeOneBedAreNotBothSuggested(t *testing.T) {
 	isDoubted := func(r cohort.Room) bool { return slices.ContainsFunc(r.MaybeTaken, p.dates.Overlaps) }
 	expect.Equal(t, slices.ContainsFunc(sure(p.lead.Market(t.Context())).Rooms, isDoubted), true)
 	suggested := func() bool {
-		hits := sure(p.lead.FindRooms(t.Context(), core.RoomSearch{For: second, Dates: p.dates, Suggest: true}))
+		hits := sure(p.lead.FindRooms(t.Context(), bookings.RoomSearch{For: second, Dates: p.dates, Suggest: true}))
 		return slices.ContainsFunc(hits, func(h bookings.RoomHit) bool { return h.Room == p.ownRoom })
 	}
 	expect.Equal(t, suggested(), true)

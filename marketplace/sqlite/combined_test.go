@@ -115,7 +115,7 @@ func TestAGuestsPageSaysHowToReachTheComputerWithTheCalendar(t *testing.T) {
 	expect.Contains(t, textIn(p.page(p.lead).Tasks), "Ask Siân Rees to open Settle.")
 
 	held := map[oplog.DeviceID][]sqlite.Held{oplog.DeviceID(p.founder.Device()): nil}
-	expect.NoError(t, p.lead.NoteReceipts(t.Context(), computer.Hand, p.c.now, held))
+	expect.NoError(t, p.lead.NoteReceipts(t.Context(), computer.ByHand, p.c.now, held))
 	expect.Contains(t, textIn(p.page(p.lead).Tasks), "Send Siân Rees a transfer file")
 }
 
@@ -133,7 +133,7 @@ func TestAGuestsOwnPayerOutlastsAMergeAndIsOnlyShownToHerHost(t *testing.T) {
 		booking := p.book(p.host, p.room)
 		for _, reader := range []*sqlite.Store{p.lead, p.host} {
 			detail := sure(reader.BookingDetail(t.Context(), booking))
-			expect.Equal(t, sure(payment.Read(t.Context(), reader, &detail)).Terms.Payer, core.PayerGuest)
+			expect.Equal(t, sure(payment.ReadStay(t.Context(), reader, &detail)).Terms.Payer, core.PayerGuest)
 		}
 	}
 }

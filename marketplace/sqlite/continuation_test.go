@@ -99,7 +99,7 @@ func TestCorrectingAMovePreviewsWhatIsThenOwed(t *testing.T) {
 	o.do(bookings.MoveBooking{Booking: o.first, To: next})
 	o.do(bookings.MarkArrived{Booking: next})
 	earlier := bookings.CorrectBooking{Booking: next, Dates: o.after(7)}
-	preview := sure(phonecall.Load(t.Context(), o.store, earlier, o.pay(next)))
+	preview := sure(phonecall.PreviewCorrection(t.Context(), o.store, earlier, o.pay(next)))
 	expect.Contains(t, strings.Join(preview.Cautions, " "), "another booking in another room")
 	expect.Equal(t, preview.After.Guest, preview.Before.Guest)
 	o.do(earlier)

@@ -71,7 +71,7 @@ func (s *Store) do(ctx context.Context, c command.Command, last func(*tx, comman
 		return command.Receipt{}, err
 	}
 	if tick, ok := c.(arrivals.TickStep); ok && tick.Step == core.StepPack && tick.State == core.StepDone {
-		disk.Remove(s.dir, tick.Arrival.String())
+		disk.RemoveFromOutbox(s.dir, tick.Arrival.String())
 	}
 	if len(done.broken) > 0 {
 		r.Broke = s.describeBroken(ctx, s.shownPlans(ctx, done.broken))

@@ -30,7 +30,7 @@ func TestAnEarlyLeaverIsToldWhatSheOwes(t *testing.T) {
 	p.leaveEarly()
 	left := p.dates.From + 3
 	page, room := sure(p.lead.BookingDetail(ctx, p.booking)), sure(p.lead.RoomDetail(ctx, p.room))
-	agreement := textIn(report.AgreementWith(&page, &room, report.Payment{}, "Trial", p.c.now))
+	agreement := textIn(report.Agreement(&page, &room, report.Payment{}, "Trial", p.c.now))
 	expect.Contains(t, agreement, "ended on "+left.Long())
 	expect.Contains(t, agreement, "The total for the stay is £42.00")
 	for _, want := range []string{"Your stay that ended on " + left.DayAndMonth(), "£42 for 3 nights", "which is £56 more"} {

@@ -6,9 +6,6 @@ import (
 	"slices"
 	"time"
 
-	"settle.example/settle/marketplace/amend"
-	"settle.example/settle/marketplace/arrivals"
-	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/speakup/letterrows"
 	"settle.example/settle/marketplace/sqlite/db"
@@ -110,37 +107,6 @@ func (t *tx) wasErased(ctx context.Context, row int64, kind string) (bool, error
 	return one(ctx, t, `SELECT 1 FROM erased WHERE entry = ?`, []any{row}, nil)
 }
 
-// journeyDuties keeps a journey's sealed parts in step with erasures, moves and its pastoral person.
-type journeyDuties struct {
-	ctx     context.Context // of the transaction
-	t       *tx
-	arrival *core.Arrival
-}
-
-// Duties implements dutySource. It asks the table of erasures, since a part that expired by a wrong clock is gone too.
-func (d journeyDuties) Duties(v command.View) ([]core.Draft, error) {
-	var erased []core.Ref
-	err := d.t.each(d.ctx, "SELECT e.id FROM entry e CROSS JOIN erased x ON x.entry = e.id WHERE e.aggregate = "+numberOf, []any{d.arrival.ID}, func(scan scanner) error {
-		var row int64
-		if err := scan(&row); err != nil {
-			return err
-		}
-		ref, err := refOfRow(d.ctx, d.t, row)
-		erased = append(erased, ref)
-		return err
-	})
-	if err != nil {
-		return nil, err
-	}
-	if due, err := amend.ErasuresDue(v, d.arrival, erased); err != nil || len(due) > 0 || slices.Contains(erased, d.arrival.Last) {
-		return due, err
-	}
-	if due, err := arrivals.MoveDue(v, d.arrival); err != nil || len(due) > 0 {
-		return due, err
-	}
-	return arrivals.CopiesDue(v, d.arrival)
-}
-
 // keepErased repeats in the backup s the erasures of the file that it will replace, as far as that can be read. Otherwise
 // the details would be back until it next connects.
 func (s *Store) keepErased(ctx context.Context) error {
@@ -163,14 +129,4 @@ func (s *Store) keepErased(ctx context.Context) error {
 		}
 		return t.fold(ctx)
 	})
-}
-
-// WasErased lets duties tell erased details from ones that this computer cannot read.
-func (x helpIndex) WasErased(ref core.Ref) (bool, error) {
-	row, err := entryRow(x.ctx, x.a.querier, ref)
-	if err != nil {
-		return false, err
-	}
-	state, err := partState(x.ctx, x.a.querier, row)
-	return state == oplog.Erased, err
 }

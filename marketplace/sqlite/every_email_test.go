@@ -90,7 +90,7 @@ func newPostbag(t *testing.T, way string) *postbag {
 	p.do(p.lead, amend.SetContact{Phone: new("01632 960101")})
 	terms := core.PaymentTerms{Payer: core.PayerTrust, Nights: 28, When: core.WeeklyInAdvance}
 	p.do(p.lead, payment.SetDefault{Org: "RA2", From: core.DateOf(p.c.now), Terms: terms})
-	p.do(p.lead, command.SetWords{Org: "RA2", Topic: command.TopicWhenPaid, Text: "We pay on the 26th of the next month"})
+	p.do(p.lead, pack.SetWords{Org: "RA2", Topic: command.TopicWhenPaid, Text: "We pay on the 26th of the next month"})
 	listing, checked := room(), core.DateOf(p.c.now)-5
 	listing.Facts.Home = p.do(p.lead, rooms.AddHome{For: b.priya, LodgerLimit: 2, Address: "4 Invented Road"})
 	listing.Safety = rooms.RoomSafety{VouchedBy: "Ward manager", Gas: checked, SmokeAlarm: checked, COAlarm: checked, Electrical: checked}
@@ -332,10 +332,10 @@ func TestATrustSaysWhenItPaysItsOwnGuestsHosts(t *testing.T) {
 	p := newMailing(t)
 	p.do(p.lead, p.trustPays())
 	note := func() string { return sure(p.host.WhoPays(t.Context(), p.booking)).Rows(payment.ToHost).Trust.Note }
-	p.do(p.founder, command.SetWords{Org: "RA2", Topic: command.TopicWhenPaid, Text: "The host’s trust pays weekly."})
+	p.do(p.founder, pack.SetWords{Org: "RA2", Topic: command.TopicWhenPaid, Text: "The host’s trust pays weekly."})
 	expect.Equal(t, note(), "We send this to finance after each month ends.")
-	p.do(p.lead, command.SetWords{Org: "RXX", Topic: command.TopicWhenPaid, Text: "We pay on the 26th,\nsee pay.example/now"})
+	p.do(p.lead, pack.SetWords{Org: "RXX", Topic: command.TopicWhenPaid, Text: "We pay on the 26th,\nsee pay.example/now"})
 	expect.Equal(t, note(), "We pay on the 26th, see [link removed].")
-	_, err := p.lead.Do(t.Context(), command.SetWords{Org: "RXX", Topic: command.TopicWhenPaid, Text: strings.Repeat("Soon. ", 30)})
+	_, err := p.lead.Do(t.Context(), pack.SetWords{Org: "RXX", Topic: command.TopicWhenPaid, Text: strings.Repeat("Soon. ", 30)})
 	expect.Contains(t, core.Sentence(err), "one sentence")
 }

@@ -374,23 +374,3 @@ func (t *tx) project(ctx context.Context, a *aggregate, f folded, isNew bool) er
 	}
 	return nil
 }
-
-// projectAnyStatement offers a statement to each feature in turn; nil removes its rows. One that has a table of its own
-// stays out of the general table, which is read without an index.
-func projectAnyStatement(ctx context.Context, t *tx, a *aggregate, e *core.Entry) error {
-	for _, index := range []func(context.Context, *tx, *aggregate, *core.Entry) error{
-		projectContact, projectErased, projectVolunteer, notePayerChanged,
-	} {
-		if err := index(ctx, t, a, e); err != nil {
-			return err
-		}
-	}
-	for _, project := range []func(context.Context, *tx, *aggregate, *core.Entry) (own bool, err error){
-		projectSafety, projectMessage, projectSharedContact, projectNotice, projectLink, projectVersion,
-	} {
-		if own, err := project(ctx, t, a, e); own || err != nil {
-			return err
-		}
-	}
-	return projectStatement(ctx, t, a, e)
-}

@@ -49,7 +49,7 @@ func TestAFreeBedIsFilledWithOneAnswer(t *testing.T) {
 					p.do(p.lead, bookings.MarkArrived{Booking: id, On: b.Dates.From})
 				}
 			}
-			total := sure(p.lead.Nights(t.Context(), nights.NightsFilter{}))[0]
+			total := sure(p.lead.Nights(t.Context(), nights.Filter{}))[0]
 			expect.Equal(t, []int{total.Nights, total.Planned, total.People}, []int{10, 18, 2})
 			p.equal(p.tasksOf(p.lead, command.TaskMarkLeft), 0)
 			p.do(p.lead, bookings.ProposeChange{Booking: request, Dates: core.Range{From: p.dates.From + core.Date(c.joins), To: p.dates.To + 1}})
@@ -88,6 +88,6 @@ func TestAStayKeepsItsTermsAndCheckWhenSomeoneJoins(t *testing.T) {
 	b := sure(p.lead.BookingDetail(t.Context(), request))
 	checks := bookings.AdultChecks(&b.Fold, p.dates.From+9)
 	expect.Equal(t, []bool{checks[0].Counts, checks[1].Counts}, []bool{true, false})
-	p.equal(sure(payment.Read(t.Context(), p.lead, &b)).Terms.Nights, 2)
+	p.equal(sure(payment.ReadStay(t.Context(), p.lead, &b)).Terms.Nights, 2)
 	p.equal(p.tasksOf(p.lead, command.TaskMarkLeft)+p.tasksOf(p.host, command.TaskMarkLeft), 0)
 }

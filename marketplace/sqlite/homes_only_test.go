@@ -70,7 +70,7 @@ func TestHomesOnlyInRandomHistories(t *testing.T) {
 			next.Room = id
 			_, err = s.Do(ctx, command.Preview{Commands: []command.Command{next}})
 			expect.Equal(t, err != nil, want, err)
-			hits := must[[]bookings.RoomHit](t)(s.FindRooms(ctx, core.RoomSearch{}))
+			hits := must[[]bookings.RoomHit](t)(s.FindRooms(ctx, bookings.RoomSearch{}))
 			expect.Equal(t, slices.ContainsFunc(hits, func(h bookings.RoomHit) bool { return h.Room == id }), !want)
 		}
 		expect.Equal(t, must[int](t)(s.CountRooms(ctx, rooms.RoomFilter{Reprice: true})), over)

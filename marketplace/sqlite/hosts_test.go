@@ -48,7 +48,7 @@ func (p *plan) importRooms(text string) intake.Result {
 	defer p.meet()
 	o := intake.RoomsBy(sure(assets.Builtin()))
 	o.Answers = p.answers()
-	return sure(sure(intake.IntakeRooms(p.t.Context(), p.founder, p.table(text), o)).Apply(p.t.Context(), p.founder, nil))
+	return sure(sure(intake.PlanRooms(p.t.Context(), p.founder, p.table(text), o)).Apply(p.t.Context(), p.founder, nil))
 }
 
 func (p *plan) managed() (all []rooms.RoomDetail) {

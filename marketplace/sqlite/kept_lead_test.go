@@ -171,8 +171,8 @@ func TestAStoppedLeadsReportsLeaveOutTheNextRoom(t *testing.T) {
 	k.c.runOn(t, 4, k.everyone...)
 	k.do(k.lead, bookings.MarkArrived{Booking: k.newBooking, On: k.dates.From})
 	for s, rows := range map[*sqlite.Store]int{k.hana: 0, k.lead: 1} {
-		expect.Len(t, sure(s.Stays(t.Context(), nights.NightsFilter{})), rows)
-		expect.Len(t, sure(s.Nights(t.Context(), nights.NightsFilter{By: nights.ByArea})), rows)
+		expect.Len(t, sure(s.Stays(t.Context(), nights.Filter{})), rows)
+		expect.Len(t, sure(s.Nights(t.Context(), nights.Filter{By: nights.ByArea})), rows)
 	}
 }
 
@@ -268,7 +268,7 @@ func TestAStoppedLeadHasNoTasksOrNightsForABookingThatHasChanged(t *testing.T) {
 	expect.Equal(t, k.hasTask(k.hana, command.TaskMarkArrived), true)
 	k.do(k.newHost, bookings.MarkArrived{Booking: booking, On: k.dates.From})
 	expect.Equal(t, k.hasTask(k.hana, command.TaskMarkArrived), false)
-	expect.Len(t, sure(k.hana.Stays(t.Context(), nights.NightsFilter{})), 0)
+	expect.Len(t, sure(k.hana.Stays(t.Context(), nights.Filter{})), 0)
 }
 
 func TestACopyOfAHostsDataDoesNotShowAStoppedLeadTheNextRoom(t *testing.T) {

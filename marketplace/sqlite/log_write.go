@@ -241,7 +241,7 @@ func (t *tx) addPrivate(ctx context.Context, row int64, l *oplog.Link, text map[
 // addText stores the class A text of a private part.
 func (t *tx) addText(row int64, text map[uint]string) error {
 	for field, value := range text {
-		t.safety.Labelled = t.safety.Labelled || field == uint(safety.FieldLabel)
+		t.safety.Labelled = t.safety.Labelled || field == uint(safety.FieldSealLabel)
 		if err := t.queue(textInsert, row, int64(field), value); err != nil {
 			return err
 		}

@@ -33,7 +33,7 @@ type logs struct {
 func newLogs(tb markettest.TB, dir string, real bool) *logs {
 	l := &logs{tb: tb, dir: dir, links: map[oplog.DeviceID][]oplog.Link{}, heads: map[oplog.DeviceID][]oplog.SignedHead{}}
 	l.world = markettest.NewWorldWith(tb, markettest.Options{
-		Founding: func(f *rooms.Founding) { f.Rehearsal, f.Recipient = !real, l.devices[0].Recipient() },
+		Founding: func(f *rooms.SystemFounding) { f.Rehearsal, f.Recipient = !real, l.devices[0].Recipient() },
 		Key:      l.key,
 		Prove:    l.prove,
 	})

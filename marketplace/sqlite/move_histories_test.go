@@ -80,7 +80,7 @@ func (o *mover) book(guest core.ID, nights core.Range, instead core.ID) core.ID 
 
 func (o *mover) pay(booking core.ID) payment.Stay {
 	b := sure(o.store.BookingDetail(o.t.Context(), booking))
-	return sure(payment.Read(o.t.Context(), o.store, &b))
+	return sure(payment.ReadStay(o.t.Context(), o.store, &b))
 }
 
 // checkMovesCostNothing moves a guest by every route, early and late. She and her trust must pay what they would have

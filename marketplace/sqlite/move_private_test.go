@@ -58,11 +58,11 @@ func TestAHostIsOnlyToldThatTheStayHasEnded(t *testing.T) {
 func TestAHostGetsNoAreasOrLastSeenTimes(t *testing.T) {
 	h := newPlacement(t, core.RoleHost|core.RoleVolunteer)
 	for s, sees := range map[*sqlite.Store]bool{h.lead: true, h.host: false} {
-		for _, f := range []nights.NightsFilter{{By: nights.ByArea | nights.ByMonth}, {Area: "Guildford"}} {
+		for _, f := range []nights.Filter{{By: nights.ByArea | nights.ByMonth}, {Area: "Guildford"}} {
 			_, err := s.Nights(t.Context(), f)
 			expect.Equal(t, err == nil, sees)
 		}
-		expect.Len(t, sure(s.Nights(t.Context(), nights.NightsFilter{})), 1)
+		expect.Len(t, sure(s.Nights(t.Context(), nights.Filter{})), 1)
 		for _, c := range sure(s.Computers(t.Context())) {
 			expect.Equal(t, c.SeenHidden, !sees && !c.Here)
 			expect.Equal(t, c.Here || c.Seen.IsZero() == c.SeenHidden, true)

@@ -14,6 +14,7 @@ import (
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/notice"
+	"settle.example/settle/marketplace/pack"
 	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite"
@@ -118,7 +119,7 @@ var mailings = map[string]func(*mailing){
 		expect.Contains(p.t, d.Steps[last].Who+" "+d.Steps[last].What, "Siân Rees changed the booking")
 	},
 	"changes of plan reach host and driver": func(p *mailing) {
-		p.do(p.founder, command.SetWords{Topic: "out_of_hours", Text: "01632 960150"})
+		p.do(p.founder, pack.SetWords{Topic: "out_of_hours", Text: "01632 960150"})
 		for range 2 {
 			p.change(p.lead, func(a *arrivals.ArrivalSeen) { a.Facts.At += 3600 })
 			even(p.t, p.lead, p.node)

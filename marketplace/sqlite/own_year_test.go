@@ -30,11 +30,11 @@ func TestAHostsMoneyHidesAnUntoldDeparture(t *testing.T) {
 		p.do(p.lead, sure(p.lead.PaymentBooks(t.Context(), "RXX")).List(p.dates.From))
 		sent := sure(p.host.OwnYear(t.Context())).Sent
 		p.do(p.lead, bookings.MarkLeft{Booking: p.booking, On: p.dates.From + 3})
-		expect.Equal(t, sure(p.host.OwnYear(t.Context())), payment.Year{Sent: sent})
+		expect.Equal(t, sure(p.host.OwnYear(t.Context())), payment.TaxYear{Sent: sent})
 
 		p.tellHost(p.lead)
 		y := sure(p.host.OwnYear(t.Context()))
-		expect.Equal(t, y, payment.Year{Sent: sent, Reductions: earnedThisYear(t, p.host, core.DateOf(p.c.now)) - sent})
+		expect.Equal(t, y, payment.TaxYear{Sent: sent, Reductions: earnedThisYear(t, p.host, core.DateOf(p.c.now)) - sent})
 	})
 	t.Run("a sharer with another payer", func(t *testing.T) {
 		p := newMailing(t)

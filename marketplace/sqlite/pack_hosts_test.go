@@ -8,7 +8,6 @@ import (
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/amend"
 	"settle.example/settle/marketplace/arrivals"
-	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/pack"
@@ -46,9 +45,9 @@ var hostsAsHelp = map[string]func(*plan){
 	"typed name":       func(p *plan) { p.names(core.TeamPastoral, core.ID{}, "Sian Rees", "01632 960101") },
 	"typed number":     func(p *plan) { p.names(core.TeamPastoral, core.ID{}, "Sister Rees", "+44 7700 900101") },
 	"out of hours": func(p *plan) {
-		p.do(p.lead, command.SetWords{Org: "RXX", Topic: "out_of_hours", Text: "On call: " + hostsNumber})
+		p.do(p.lead, pack.SetWords{Org: "RXX", Topic: "out_of_hours", Text: "On call: " + hostsNumber})
 	},
-	"who to call": func(p *plan) { p.do(p.lead, command.SetWords{Org: "RXX", Topic: "phone", Text: hostsNumber}) },
+	"who to call": func(p *plan) { p.do(p.lead, pack.SetWords{Org: "RXX", Topic: "phone", Text: hostsNumber}) },
 	"buddy": func(p *plan) {
 		offer := p.do(p.host, volunteers.MakeOffer{Facts: core.OfferFacts{Kind: core.OfferBuddy, Capacity: 1}})
 		p.do(p.host, volunteers.AcceptPairing{Pairing: p.do(p.lead, volunteers.AskVolunteer{Offer: offer, Arrival: p.guest})})

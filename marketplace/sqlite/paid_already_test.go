@@ -44,7 +44,7 @@ func TestEveryoneIsWarnedWhenPastNightsChangePayer(t *testing.T) {
 			expect.Equal(t, startsLater, c.was == trust || c.was == viaTrust, "rent for those nights goes through finance")
 			expect.Equal(t, cautionsFor(t, k.lead, payment.SetDefault{Org: "RXX", From: k.dates.From, Terms: c.now}), forDefault)
 			pay := sure(k.lead.WhoPays(t.Context(), k.own))
-			preview := sure(phonecall.Load(t.Context(), k.lead, bookings.CorrectBooking{Booking: k.own, Pays: change}, pay))
+			preview := sure(phonecall.PreviewCorrection(t.Context(), k.lead, bookings.CorrectBooking{Booking: k.own, Pays: change}, pay))
 			expect.Contains(t, fmt.Sprint(preview.Notes), warning)
 
 			k.do(k.lead, change)
@@ -59,7 +59,7 @@ func TestALowerRentSaysWhatHasBeenOverpaid(t *testing.T) {
 	lower := func() (notes, script string) {
 		pay := sure(k.lead.WhoPays(t.Context(), k.own))
 		week := sure(k.lead.BookingDetail(t.Context(), k.own)).Week
-		preview := sure(phonecall.Load(t.Context(), k.lead, bookings.CorrectBooking{Booking: k.own, Week: week - 14_00, Agreed: true}, pay))
+		preview := sure(phonecall.PreviewCorrection(t.Context(), k.lead, bookings.CorrectBooking{Booking: k.own, Week: week - 14_00, Agreed: true}, pay))
 		return fmt.Sprint(preview.Notes), payment.InSentences(preview.NewShares()...)
 	}
 	notes, script := lower()

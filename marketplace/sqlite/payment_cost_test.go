@@ -33,7 +33,7 @@ func TestWhoPaysForAStayCostsTheSameAmongManyBookings(t *testing.T) {
 	do(t, s, payment.SetDefault{Org: "RA2", Terms: core.PaymentTerms{Payer: core.PayerTrust, Nights: 28}})
 	first := sure(s.BookingDetail(t.Context(), book(others)))
 	cost := func() int {
-		return int(testing.AllocsPerRun(5, func() { expect.Equal(t, sure(payment.Read(t.Context(), s, &first)).Recorded(), true) }))
+		return int(testing.AllocsPerRun(5, func() { expect.Equal(t, sure(payment.ReadStay(t.Context(), s, &first)).Recorded(), true) }))
 	}
 	alone := cost()
 	for n := range byte(others) {

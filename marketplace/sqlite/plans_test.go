@@ -122,7 +122,7 @@ var plans = map[string]func(*plan){
 		p.c.now = p.c.now.AddDate(0, 0, 33)
 		p.do(p.host, bookings.MarkArrived{Booking: p.booking})
 		before := core.Range{From: p.dates.From - 2, To: p.dates.From}
-		p.equal(len(sure(p.lead.FindRooms(p.t.Context(), core.RoomSearch{Dates: before, Limit: 9}))), 0)
+		p.equal(len(sure(p.lead.FindRooms(p.t.Context(), bookings.RoomSearch{Dates: before, Limit: 9}))), 0)
 		_, err := p.lead.Do(p.t.Context(), bookings.RequestBooking{Room: p.room, Arrivals: []core.ID{theArrival(p.t, p.lead, p.c, "RXX")}, Dates: before})
 		p.equal(core.CodeOf(err), core.NotFree)
 	},
@@ -137,7 +137,7 @@ var plans = map[string]func(*plan){
 		p.do(p.host, bookings.AcceptBooking{Booking: other})
 		p.do(p.lead, bookings.MoveBooking{Booking: p.booking, To: other})
 		p.equal(p.stay(p.lead).LeftOn, p.dates.From)
-		p.equal(sure(p.lead.FindRooms(p.t.Context(), core.RoomSearch{Dates: p.dates, Limit: 9}))[0].Room, p.room)
+		p.equal(sure(p.lead.FindRooms(p.t.Context(), bookings.RoomSearch{Dates: p.dates, Limit: 9}))[0].Room, p.room)
 	},
 	"a search is for the usual stay if no number of nights is recorded": func(p *plan) {
 		p.change(p.lead, func(a *arrivals.ArrivalSeen) { a.Facts.Nights = 0 })

@@ -9,6 +9,7 @@ import (
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/privacy/accesslog"
 	"settle.example/settle/marketplace/sqlite/db"
 )
 
@@ -18,7 +19,7 @@ var arrivalColumnNames = []string{
 	"home_from", "lost_from", "looking_at", "joined_to",
 }
 
-var theArrivals = newProjection("arrival", "arrival", arrivalColumnNames...)
+var arrivalProjection = newProjection("arrival", "arrival", arrivalColumnNames...)
 
 var apartInsert = db.NewInsert("apart", "last", "field", "entry")
 
@@ -69,7 +70,7 @@ func projectArrival(ctx context.Context, t *tx, a *aggregate, arrival *core.Arri
 			return err
 		}
 	}
-	return theArrivals.write(ctx, t, isNew, arrivalValues(a.id, arrival))
+	return arrivalProjection.write(ctx, t, isNew, arrivalValues(a.id, arrival))
 }
 
 func arrivalValues(number int64, arrival *core.Arrival) row {
@@ -224,4 +225,51 @@ func newlyBroken(arrival core.ID, before, after []command.Gap) (all []brokenPlan
 		all = append(all, brokenPlan{arrival, g})
 	}
 	return all
+}
+
+func hasMoved(a *core.Arrival) bool {
+	return a != nil && (len(a.Former) > 0 || a.MovingTo != "")
+}
+
+// projectMove lists an arrival that has changed organisation, or is about to.
+func projectMove(ctx context.Context, t *tx, a *aggregate, arrival *core.Arrival, isNew bool) error {
+	switch {
+	case hasMoved(arrival):
+		return t.exec(ctx, "INSERT OR REPLACE INTO arrival_move (arrival, asked_for, at) VALUES (?, ?, ?)", a.id, arrival.MovingTo, arrival.MovedAt())
+	case isNew:
+		return nil
+	}
+	return t.exec(ctx, "DELETE FROM arrival_move WHERE arrival = ?", a.id)
+}
+
+// projectArrivalAccess lists the entries of an arrival that belong in the access log.
+func projectArrivalAccess(ctx context.Context, t *tx, a *aggregate, arrival *core.Arrival, isNew bool) error {
+	if !isNew {
+		if err := t.exec(ctx, "DELETE FROM arrival_access WHERE arrival = ?", a.id); err != nil {
+			return err
+		}
+	}
+	if arrival == nil {
+		return nil
+	}
+	movedAt := make([]core.Clock, len(arrival.Former))
+	for i := range a.entries {
+		if move := slices.IndexFunc(arrival.Former, func(f core.FormerOrg) bool { return f.Move == a.entries[i].entry.Ref }); move >= 0 {
+			movedAt[move] = a.entries[i].entry.Clock
+		}
+	}
+	for i := range a.entries {
+		e, org, isMove := &a.entries[i], arrival.Facts.Org, false
+		// An entry is judged by the trust that the arrival was at when it was written.
+		if next := slices.IndexFunc(movedAt, func(at core.Clock) bool { return e.entry.Clock <= at }); next >= 0 {
+			org, isMove = arrival.Former[next].Org, arrival.Former[next].Move == e.entry.Ref
+		}
+		if !isMove && !accesslog.IsAboutArrival(t.sys, e.entry, org) {
+			continue
+		}
+		if err := t.exec(ctx, "INSERT INTO arrival_access (arrival, entry, org) VALUES (?, ?, ?)", a.id, e.row, org); err != nil {
+			return err
+		}
+	}
+	return nil
 }

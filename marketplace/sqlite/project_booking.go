@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"cmp"
 	"context"
-	"encoding/binary"
 	"slices"
 
 	"settle.example/settle/marketplace/bookings"
@@ -20,7 +19,7 @@ var bookingColumnNames = []string{
 	"corrected_at", "reinstated_until", "varied_at",
 }
 
-var theBookings = newProjection("booking", "booking", bookingColumnNames...)
+var bookingProjection = newProjection("booking", "booking", bookingColumnNames...)
 
 // storedBooking is the row id and hash of a stored booking.
 type storedBooking struct {
@@ -87,7 +86,7 @@ func projectBooking(ctx context.Context, t *tx, room int64, was storedBooking, r
 			return err
 		}
 	}
-	if err := theBookings.write(ctx, t, !exists, append(row{was.row, rows.id[:], rows.sum, room}, rows.row...)); err != nil {
+	if err := bookingProjection.write(ctx, t, !exists, append(row{was.row, rows.id[:], rows.sum, room}, rows.row...)); err != nil {
 		return err
 	}
 	if exists {
@@ -136,7 +135,7 @@ func rowsOfBooking(r *core.Room, b *core.Booking) (rows bookingRows, err error) 
 		b.NamesIn(), orNull(r.Facts.Host), r.Facts.HostOrg, b.Facts.GuestOrg, b.StaffGroup(), b.Facts.Lead, firstOf(guests),
 		max(len(guests), 1), b.Dates.From, b.Dates.To, b.Week, state, b.Lapses(), b.Held.From, b.Held.To, b.ArrivedOn, b.LeftOn,
 		len(b.RightToRent) > 0, oldestCheck(r, b), b.Via, b.WayInAt, b.RequestedAt, max(b.AcceptedAt, b.ConsentAt), b.ConfirmedAt,
-		b.By, b.Reason, b.EndedAt, news.At, b.ConsentAt, orNull(r.Owner), changed.At, r.ChangedSince(b), bookings.BookingDispute(b) != nil,
+		b.By, b.Reason, b.EndedAt, news.At, b.ConsentAt, orNull(r.Owner), changed.At, r.ChangedSince(b), bookings.DisputeOf(b) != nil,
 		b.RentChangedAt, b.Facts.Site, b.PendingDates().Since,
 		b.Corrected.NightsAt, r.ReinstatedUntil(b), variedAt(b),
 	}}
@@ -198,138 +197,6 @@ func leavingValues(all []core.GuestLeft, guest core.ID) (leftOn any, ownHome boo
 		}
 	}
 	return nil, false
-}
-
-var stayInsert = db.NewInsert("stay", "room", "held_from", "held_to", "bookings", "packed")
-
-// projectStays replaces a room's row in the ledger. exists means that there may be one already.
-func projectStays(ctx context.Context, t *tx, room int64, exists bool, r *core.Room) error {
-	held, bookings, packed, err := packStays(ctx, t, r)
-	if err != nil {
-		return err
-	}
-	var kept []byte
-	if exists {
-		if _, err := one(ctx, t, "SELECT packed FROM stay WHERE room = ?", []any{room}, &kept); err != nil {
-			return err
-		}
-	}
-	switch {
-	case bytes.Equal(kept, packed):
-		return nil
-	case kept == nil:
-		return t.queue(stayInsert, room, int64(held.From), int64(held.To), bookings, packed)
-	case packed == nil:
-		return t.exec(ctx, "DELETE FROM stay WHERE room = ?", room)
-	}
-	return t.exec(ctx, "INSERT OR REPLACE INTO stay (room, held_from, held_to, bookings, packed) VALUES (?, ?, ?, ?, ?)", room, held.From, held.To,
-		bookings, packed)
-}
-
-// hasNights reports whether a booking has, or can have, slept or planned nights in the ledger.
-func hasNights(b *core.Booking) bool {
-	if b.State.In(core.StateAccepted, core.StateConfirmed, core.StateArrived) {
-		return true
-	}
-	return !b.ArrivedOn.IsZero() && b.Held.Nights() > 0 || b.Noted != nil && len(b.Noted.Nights) > 0
-}
-
-// packStays encodes what [nights.EachStay] needs of a room and its bookings with nights. packed is nil if there are
-// none. held spans all their nights.
-func packStays(ctx context.Context, t *tx, r *core.Room) (held core.Range, bookings int, packed []byte, err error) {
-	rowOf := func(policy core.Ref) (int64, error) { return entryRow(ctx, t, policy) }
-	for _, b := range r.Bookings {
-		if !hasNights(b) {
-			continue
-		}
-		policy, err := rowOf(b.Cap)
-		if err != nil {
-			return held, 0, nil, err
-		}
-		nights := []core.Range{b.Held}
-		if b.Noted != nil {
-			nights = b.Noted.Nights
-		}
-		if packed == nil {
-			packed = packRoom(r)
-		}
-		if packed, err = packPast(packBooking(packed, b, policy), b, rowOf); err != nil {
-			return held, 0, nil, err
-		}
-		bookings++
-		for _, n := range nights {
-			if held.Nights() == 0 {
-				held = n
-			}
-			held.From, held.To = min(held.From, n.From), max(held.To, n.To)
-		}
-	}
-	return held, bookings, packed, nil
-}
-
-// Numbers are packed as varints and ids as raw bytes. Strings and lists have a length prefix.
-
-func packRoom(r *core.Room) []byte {
-	p := make([]byte, 0, 256)
-	for _, id := range [...]core.ID{r.ID, r.Facts.Home, r.HostPerson()} {
-		p = append(p, id[:]...)
-	}
-	return packText(binary.AppendVarint(p, int64(r.Facts.Supply)), r.Facts.HostOrg)
-}
-
-// packBooking appends a booking. policy is the row of the cap policy under which its rent was set.
-func packBooking(p []byte, b *core.Booking, policy int64) []byte {
-	p = append(p, b.ID[:]...)
-	p = packNumbers(p,
-		int64(b.Dates.From), int64(b.Dates.To), int64(b.Held.From), int64(b.Held.To), int64(b.ArrivedOn), int64(b.LeftOn), int64(b.State),
-		int64(b.ConfirmBy), int64(b.Week), policy, int64(b.Included))
-	for _, text := range [...]string{b.Area, b.Facts.GuestOrg, b.StaffGroup()} {
-		p = packText(p, text)
-	}
-	p = binary.AppendUvarint(p, uint64(len(b.Facts.People)))
-	for _, id := range b.Facts.People {
-		p = append(p, id[:]...)
-	}
-	p = packNumbers(p, int64(len(b.GuestsLeft)))
-	for _, left := range b.GuestsLeft {
-		p = packNumbers(p, int64(slices.Index(b.Facts.People, left.Arrival)), int64(left.On))
-	}
-	if b.Noted == nil {
-		return binary.AppendVarint(p, 0)
-	}
-	p = binary.AppendVarint(binary.AppendVarint(p, int64(b.Noted.On)), int64(len(b.Noted.Nights)))
-	for _, n := range b.Noted.Nights {
-		p = binary.AppendVarint(binary.AppendVarint(p, int64(n.From)), int64(n.To))
-	}
-	return p
-}
-
-// packPast appends a booking's earlier rents and its late nights.
-func packPast(p []byte, b *core.Booking, rowOf func(core.Ref) (int64, error)) ([]byte, error) {
-	p = packNumbers(p, int64(len(b.Earlier)))
-	for _, was := range b.Earlier {
-		policy, err := rowOf(was.Cap)
-		if err != nil {
-			return nil, err
-		}
-		p = packNumbers(p, int64(was.Until), int64(was.Week), policy)
-	}
-	p = packNumbers(p, int64(len(b.Late)))
-	for _, l := range b.Late {
-		p = packNumbers(p, int64(l.From), int64(l.To), int64(l.On))
-	}
-	return p, nil
-}
-
-func packNumbers(p []byte, numbers ...int64) []byte {
-	for _, n := range numbers {
-		p = binary.AppendVarint(p, n)
-	}
-	return p
-}
-
-func packText(p []byte, text string) []byte {
-	return append(binary.AppendUvarint(p, uint64(len(text))), text...)
 }
 
 // oldestCheck returns the column rtr_on of a booking.

@@ -84,7 +84,7 @@ type asking struct {
 	mask      *mask
 
 	mailDomains map[string]members.MailDomains // see releaseFor
-	overTLS     *safety.Rule                   // set while writing emails that may name guests
+	overTLS     *safety.KeptAwayRule           // set while writing emails that may name guests
 }
 
 // ask runs f on one consistent snapshot of the store. It refuses on a computer that has been removed.
@@ -407,4 +407,17 @@ func collectMap[K comparable, V any](ctx context.Context, q querier, query strin
 		return err
 	})
 	return all, err
+}
+
+// asking returns a query on the transaction.
+func (t *tx) asking(me core.Actor) *asking {
+	now := core.InstantOf(t.now)
+	return &asking{
+		querier: t, s: t.s, sys: t.sys, me: me, self: t.meta.self, now: now, today: now.Date(),
+		people: map[core.ID]string{}, orgs: map[string]string{},
+	}
+}
+
+func (a *asking) ids(ctx context.Context, query string, args ...any) ([]core.ID, error) {
+	return collectColumn[core.ID](ctx, a, query, args)
 }

@@ -138,11 +138,11 @@ func (a *asking) arrivalsByName(ctx context.Context, w where, desc bool, limit, 
 		entry int64
 		alias string
 	}
-	var all []theNamed
+	var all []namedRow
 	var lasts []last
 	if err := a.each(ctx, "SELECT a.arrival, a.id, a.last_entry, t.value FROM arrival a LEFT JOIN text t ON t.entry = a.alias_entry AND t.field = {field: alias}"+w.String(),
 		w.args, func(scan scanner) error {
-			var n theNamed
+			var n namedRow
 			var l last
 			err := scan(&n.row, &n.id, &l.entry, &l.alias)
 			all, lasts = append(all, n), append(lasts, l)
@@ -364,4 +364,28 @@ func (a *asking) fillArrivalDetail(ctx context.Context, d *arrivals.ArrivalDetai
 		return err
 	}
 	return a.fillLastingWishes(ctx, d.Pairings)
+}
+
+// pickupMayBeAhead is true of an arrival who has yet to land at the time ?2. It is also true if they came up to 60 days
+// early, and a pickup outside Settle is still arranged for the day ?3 or later.
+const pickupMayBeAhead = `at > ?2 - 60 * 86400 AND (at > ?2 - 86400 OR lands_since > 0
+	AND CAST(substr(arranged, nullif(instr(char(10) || arranged, char(10) || {gap: pickup} || ' '), 0) + 2) AS INTEGER) >= ?3)`
+
+// OutdatedPickups returns the user's guests whose taxi or colleague expects another flight.
+func (s *Store) OutdatedPickups(ctx context.Context) (all []guests.ArrivalRow, err error) {
+	err = s.ask(ctx, func(a *asking) error {
+		guests, err := a.ids(ctx, `SELECT id FROM arrival WHERE org IN (SELECT value FROM json_each(?1)) AND `+pickupMayBeAhead+`
+			AND arranged <> '' AND max(lands_since, airport_since) > 0`, list(a.affairs(ctx).Orgs), a.now, a.today)
+		if err != nil {
+			return err
+		}
+		src := a.taskSource(ctx)
+		for _, guest := range guests {
+			if row := src.ArrivalRow(guest); !row.PickupGap.Expected.IsZero() && !row.Personal.MakesOwnWay() {
+				all = append(all, row)
+			}
+		}
+		return src.err
+	})
+	return all, err
 }

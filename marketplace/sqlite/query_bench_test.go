@@ -197,17 +197,17 @@ func timed(b *testing.B, f func(i int)) {
 }
 
 // searches is a mix of what leads ask for: places in and out of town, dates near and far, features common and rare.
-func (c *crowd) searches(n int) []core.RoomSearch {
+func (c *crowd) searches(n int) []bookings.RoomSearch {
 	wanted := []core.Features{
 		0, core.Wifi, core.Wifi | core.Desk, core.Wifi | core.Desk | core.Lock,
 		core.Wifi | core.Kitchen | core.Washer | core.NoSmoking, core.StepFree, core.WomenOnly | core.Lock,
 		core.HalalKitchen | core.Parking,
 	}
-	all := make([]core.RoomSearch, n)
+	all := make([]bookings.RoomSearch, n)
 	for i := range all {
 		from := c.today + core.Date(5+c.IntN(200))
 		town := c.towns[c.IntN(benchTowns)]
-		s := core.RoomSearch{
+		s := bookings.RoomSearch{
 			Dates: core.Range{From: from, To: from + core.Date(14+c.IntN(70))}, Near: true,
 			Lat: town[0] + c.NormFloat64()*0.05, Lon: town[1] + c.NormFloat64()*0.05, Features: wanted[i%len(wanted)],
 		}
@@ -238,13 +238,13 @@ func BenchmarkAtSize(b *testing.B) {
 		})
 	})
 	// What nothing matches: every feature at once, four rare ones, a rent below all others; near a place, and anywhere.
-	for name, hopeless := range map[string]func(*core.RoomSearch){
-		"all": func(q *core.RoomSearch) { q.Features = 1<<22 - 1 },
-		"rare": func(q *core.RoomSearch) {
+	for name, hopeless := range map[string]func(*bookings.RoomSearch){
+		"all": func(q *bookings.RoomSearch) { q.Features = 1<<22 - 1 },
+		"rare": func(q *bookings.RoomSearch) {
 			q.Features = core.StepFree | core.WomenOnly | core.HalalKitchen | core.CouplesWelcome
 		},
-		"rent": func(q *core.RoomSearch) { q.MaxWeek = 6500 },
-		"org":  func(q *core.RoomSearch) { q.HostOrg = "R0A" },
+		"rent": func(q *bookings.RoomSearch) { q.MaxWeek = 6500 },
+		"org":  func(q *bookings.RoomSearch) { q.HostOrg = "R0A" },
 	} {
 		for _, near := range []bool{true, false} {
 			b.Run(fmt.Sprintf("search_hopeless_%s,near=%v", name, near), func(b *testing.B) {
@@ -259,18 +259,18 @@ func BenchmarkAtSize(b *testing.B) {
 	}
 	b.Run("nights_by_month", func(b *testing.B) {
 		timed(b, func(int) {
-			must[[]nights.NightsRow](b)(s.Nights(ctx, nights.NightsFilter{By: nights.ByMonth}))
+			must[[]nights.Row](b)(s.Nights(ctx, nights.Filter{By: nights.ByMonth}))
 		})
 	})
 	b.Run("nights_by_all", func(b *testing.B) {
 		by := nights.ByMonth | nights.ByHostOrg | nights.ByGuestOrg | nights.ByArea | nights.ByGroup
 		timed(b, func(int) {
-			must[[]nights.NightsRow](b)(s.Nights(ctx, nights.NightsFilter{By: by, Follow: true}))
+			must[[]nights.Row](b)(s.Nights(ctx, nights.Filter{By: by, Follow: true}))
 		})
 	})
 	b.Run("stays_page", func(b *testing.B) {
 		timed(b, func(int) {
-			must[[]bookings.Stay](b)(s.Stays(ctx, nights.NightsFilter{WithMonth: c.today}))
+			must[[]nights.Stay](b)(s.Stays(ctx, nights.Filter{WithMonth: c.today}))
 		})
 	})
 	b.Run("today", func(b *testing.B) { timed(b, func(int) { must[query.Today](b)(s.Today(ctx)) }) })

@@ -38,11 +38,11 @@ func (s *Store) BookingDetail(ctx context.Context, id core.ID) (bookings.Booking
 			return visibility.Stays.Refusal()
 		}
 		d.BookingRow, d.Fold = rows[0], *b
-		d.Total, d.StaysOn = bookings.Total(b), r.StaysOn(b)
+		d.Total, d.StaysOn = nights.TotalRent(b), r.StaysOn(b)
 		d.AvgWeek = a.sys.AverageUnder(b.Cap, b.Area, b.Included)
 		d.AvgFrom = nights.OriginUnder(a.sys, b.Cap, b.Area)
 		d.Occupier, d.CheckedUntil = r.Facts.Shared, r.CheckedUntil
-		check := bookings.RoomRightToRent(r, b, a.now)
+		check := bookings.RightToRentOf(r, b, a.now)
 		d.RTRFrom, d.RTRNeeded = check.From, check.Needed
 		if !a.me.Person.IsZero() {
 			if d.Actions, err = bookings.AllowedActions(trialView{ctx, a}, r, b); err != nil {
@@ -63,7 +63,7 @@ func (s *Store) BookingDetail(ctx context.Context, id core.ID) (bookings.Booking
 			}
 		}
 		if d.State.Open() && a.actsFor(b.Facts.GuestOrg) {
-			if d.NeedsNow, err = guests.BookingNeedsNow(trialView{ctx, a}, b); err != nil {
+			if d.NeedsNow, err = guests.PartyNeedsNow(trialView{ctx, a}, b); err != nil {
 				return err
 			}
 		}
@@ -182,7 +182,7 @@ func (a *asking) wayIn(ctx context.Context, b *core.Booking) (map[core.Field]str
 		return nil, err
 	}
 	latest, err := a.s.opened(ctx, a.querier, b.WayIn)
-	if !rooms.IsSame(all[core.FieldAddress], latest[core.FieldAddress]) {
+	if !rooms.IsSameAddress(all[core.FieldAddress], latest[core.FieldAddress]) {
 		delete(all, core.FieldDoorNotes)
 	}
 	maps.Copy(all, latest)

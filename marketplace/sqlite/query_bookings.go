@@ -325,10 +325,10 @@ func (a *asking) bookingsByGuest(ctx context.Context, w where, desc bool, limit,
 		began   int64
 		arrival core.ID
 	}
-	var all []theNamed
+	var all []namedRow
 	var parties []party
 	if err := a.each(ctx, "SELECT b.booking, b.id, b.began_entry, b.arrival FROM booking b"+w.String(), w.args, func(scan scanner) error {
-		var n theNamed
+		var n namedRow
 		var p party
 		err := scan(&n.row, &n.id, &p.began, &p.arrival)
 		all, parties = append(all, n), append(parties, p)

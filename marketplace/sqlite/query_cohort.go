@@ -213,7 +213,7 @@ func (a *asking) fillVacancies(ctx context.Context, m *cohort.Market) error {
 
 // maybeTakenIn includes the nights that the market already offers in another listing, so that a plan never uses both.
 func (a *asking) maybeTakenIn(ctx context.Context, m *cohort.Market, r *core.Room) ([]core.Range, error) {
-	index := helpIndex{ctx, a}
+	index := storeIndex{ctx, a}
 	if doubtful, err := index.mayBeListedTwice(r.HostPerson()); err != nil || !doubtful {
 		return nil, err
 	}
@@ -310,10 +310,6 @@ func (a *asking) fillLodgers(ctx context.Context, m *cohort.Market, id core.ID) 
 	}
 	m.Homes[id] = home
 	return err
-}
-
-func (a *asking) ids(ctx context.Context, query string, args ...any) ([]core.ID, error) {
-	return collectColumn[core.ID](ctx, a, query, args)
 }
 
 func (a *asking) fillMarketWords(ctx context.Context, r *cohort.Room) error {

@@ -42,13 +42,13 @@ type candidate struct {
 // FindRooms implements [query.Queries]. At equal distance the cheapest room comes first. It omits rooms that are
 // not live, not reconfirmed, stopped or over the current cap, and those whose home is at its lodger limit. For
 // someone who may not see calendars, it does not check which rooms are free.
-func (s *Store) FindRooms(ctx context.Context, search core.RoomSearch) ([]bookings.RoomHit, error) {
+func (s *Store) FindRooms(ctx context.Context, search bookings.RoomSearch) ([]bookings.RoomHit, error) {
 	return get(ctx, s.ask, func(a *asking) ([]bookings.RoomHit, error) {
 		return a.findRooms(ctx, search)
 	})
 }
 
-func (a *asking) findRooms(ctx context.Context, search core.RoomSearch) ([]bookings.RoomHit, error) {
+func (a *asking) findRooms(ctx context.Context, search bookings.RoomSearch) ([]bookings.RoomHit, error) {
 	f, err := newFinder(ctx, a, search)
 	if err != nil {
 		return nil, err
@@ -101,7 +101,7 @@ func (f *finder) addShortNotice(ctx context.Context) error {
 type finder struct {
 	*asking
 	background
-	search core.RoomSearch
+	search bookings.RoomSearch
 	limit  int
 	args   []any // of spotMatches
 	cells  []any // of cellMatches
@@ -127,7 +127,7 @@ const spotMatches = `s.features & ?2 = ?2 AND s.lapses > ?3 AND s.guests >= ?4 A
 // cellMatches selects the cells that can contain a matching room.
 const cellMatches = "least <= ?1 AND pairs0 & ?2 = ?2 AND pairs1 & ?3 = ?3 AND pairs2 & ?4 = ?4 AND pairs3 & ?5 = ?5"
 
-func newFinder(ctx context.Context, a *asking, search core.RoomSearch) (*finder, error) {
+func newFinder(ctx context.Context, a *asking, search bookings.RoomSearch) (*finder, error) {
 	dates := search.Dates
 	if dates != (core.Range{}) && !dates.Valid() {
 		return nil, core.Errorf(core.Invalid, "The leaving date must be after the first night, and the stay "+
@@ -226,9 +226,9 @@ type cellDistance struct {
 func (f *finder) cellsBetween(ctx context.Context, from, to float64) ([]cellDistance, error) {
 	south, north, west, east := boxAround(f.search.Lat, f.search.Lon, to)
 	var cells []cellDistance
-	err := f.eachCell(ctx, " AND lat BETWEEN ?6 AND ?7 AND lon BETWEEN ?8 AND ?9", []any{south, north, west, east}, func(at core.Cell, theRooms int) {
+	err := f.eachCell(ctx, " AND lat BETWEEN ?6 AND ?7 AND lon BETWEEN ?8 AND ?9", []any{south, north, west, east}, func(at core.Cell, roomCount int) {
 		if distance := rooms.DistanceKM(at, f.search.Lat, f.search.Lon); distance > from && distance <= to {
-			cells = append(cells, cellDistance{spotCell(at), theRooms, distance})
+			cells = append(cells, cellDistance{spotCell(at), roomCount, distance})
 		}
 	})
 	slices.SortFunc(cells, func(a, b cellDistance) int {
@@ -394,11 +394,11 @@ func (f *finder) full(ctx context.Context, batch []candidate) (map[int64]bool, e
 		home  core.ID
 		limit int
 	}
-	theRooms := make([]int64, len(batch))
+	roomNumbers := make([]int64, len(batch))
 	for i, c := range batch {
-		theRooms[i] = c.room
+		roomNumbers[i] = c.room
 	}
-	homes, err := collect(ctx, f, findCrowded, []any{list(theRooms)},
+	homes, err := collect(ctx, f, findCrowded, []any{list(roomNumbers)},
 		func(c *crowded) []any { return []any{&c.room, &c.home, &c.limit} })
 	if err != nil {
 		return nil, err
@@ -410,7 +410,7 @@ func (f *finder) full(ctx context.Context, batch []candidate) (map[int64]bool, e
 			return nil, err
 		}
 		p := bookings.Placement{Room: &core.Room{}, Party: f.party, LodgerLimit: c.limit, Lodgers: n}
-		full[c.room] = p.Check(rooms.Lodgers) != 0
+		full[c.room] = p.Check(rooms.LodgerFindings) != 0
 	}
 	return full, nil
 }

@@ -22,7 +22,7 @@ var (
 	_ interface {
 		HostAwayUntil(r *core.Room) (core.Date, error)
 		MaybeTaken(room, host core.ID) ([]core.Range, error)
-	} = helpIndex{}
+	} = storeIndex{}
 	_ interface {
 		Avoided(v command.View) (map[core.ID][]core.ID, error)
 		Traceable(v command.View, guest core.ID) (bool, error)
@@ -77,7 +77,7 @@ func (f *finder) readBackground(ctx context.Context) (err error) {
 			WHERE b.state = {booking: declined} AND b.starts < ? AND b.ends > ?`, f.search.Dates.To, f.search.Dates.From)
 	}
 	if err == nil {
-		f.vacated, err = helpIndex{ctx, f.asking}.vacatedRooms()
+		f.vacated, err = storeIndex{ctx, f.asking}.vacatedRooms()
 	}
 	f.history = map[core.ID]bool{}
 	for _, id := range slices.Concat(rooms, requested, declined) {
@@ -115,7 +115,7 @@ func (f *finder) rank(hits []bookings.RoomHit) {
 }
 
 // householdOf shows when a room is free only to those who may see its calendar.
-func (a *asking) householdOf(host core.ID, text string, has core.Features) rooms.Notes {
+func (a *asking) householdOf(host core.ID, text string, has core.Features) rooms.HouseholdNotes {
 	notes := rooms.HouseholdIn(text, has)
 	if notes.Availability != "" && !a.seesCalendarOf(host) {
 		notes.Availability = ""
@@ -132,14 +132,14 @@ const findHits = `SELECT r.id, r.outcode, r.area, r.included, r.week, r.features
 
 // addHits loads and checks candidates, and keeps those that the search wants.
 func (f *finder) addHits(ctx context.Context, batch []candidate) error {
-	theRooms := make([]int64, len(batch))
+	roomNumbers := make([]int64, len(batch))
 	for i, c := range batch {
-		theRooms[i] = c.room
+		roomNumbers[i] = c.room
 	}
-	hits := make([]bookings.RoomHit, 0, len(theRooms))
-	places := make([]command.RoomPlace, 0, len(theRooms))
-	commutes := make([][]core.Commute, len(theRooms))
-	err := f.each(ctx, findHits, []any{list(theRooms), f.now, f.search.Dates.To, f.search.Dates.From, f.me.Person}, func(scan scanner) error {
+	hits := make([]bookings.RoomHit, 0, len(roomNumbers))
+	places := make([]command.RoomPlace, 0, len(roomNumbers))
+	commutes := make([][]core.Commute, len(roomNumbers))
+	err := f.each(ctx, findHits, []any{list(roomNumbers), f.now, f.search.Dates.To, f.search.Dates.From, f.me.Person}, func(scan scanner) error {
 		var h bookings.RoomHit
 		var host, home core.ID
 		var in core.Included
@@ -161,7 +161,7 @@ func (f *finder) addHits(ctx context.Context, batch []candidate) error {
 	})
 	for i := 0; i < len(hits) && err == nil; i++ {
 		h := &hits[i]
-		if err = f.check(ctx, h, places[i], commutes[i]); err != nil || f.search.Suggest && h.Findings.Has(rooms.NeverSuggest|rooms.Untold) {
+		if err = f.check(ctx, h, places[i], commutes[i]); err != nil || f.search.Suggest && h.Findings.Has(rooms.LevelNeverSuggest|rooms.Untold) {
 			continue
 		}
 		h.HostName, err = f.person(ctx, places[i].Host)
@@ -193,7 +193,7 @@ func (f *finder) check(ctx context.Context, h *bookings.RoomHit, row command.Roo
 	}
 	p.Room.Facts.Outcode, p.Room.Facts.Cell = h.Outcode, h.Cell
 	p.Nights.From = max(p.Nights.From, f.today)
-	if p.MaybeTaken, err = (helpIndex{ctx, f.asking}).MaybeTaken(h.Room, row.Host); err != nil {
+	if p.MaybeTaken, err = (storeIndex{ctx, f.asking}).MaybeTaken(h.Room, row.Host); err != nil {
 		return err
 	}
 	if p.DaysAway, err = f.daysAway(ctx, row.Host); err != nil {
@@ -207,11 +207,11 @@ func (f *finder) check(ctx context.Context, h *bookings.RoomHit, row command.Roo
 		}
 	}
 	if (f.history[h.Room] || mayBeUntold) && (f.search.Suggest || row.Host != f.me.Person) { // a host can be a lead, and must not see why
-		if p.Untold, err = (helpIndex{ctx, f.asking}).Untold(p.Room); err != nil {
+		if p.Untold, err = (storeIndex{ctx, f.asking}).Untold(p.Room); err != nil {
 			return err
 		}
 	}
-	h.Findings = p.Check((rooms.Untold | rooms.NeverSuggest | rooms.Warn) &^ rooms.Requests.If(!f.search.Suggest))
+	h.Findings = p.Check((rooms.Untold | rooms.LevelNeverSuggest | rooms.LevelWarn) &^ rooms.RequestFindings.If(!f.search.Suggest))
 	h.HostAway, h.Trip = h.Findings.Has(rooms.HostAway), p.Trip()
 	if len(f.search.For) == 0 { // browsing decrypts no incidents, and the room's page gives its warnings
 		return nil
@@ -219,11 +219,6 @@ func (f *finder) check(ctx context.Context, h *bookings.RoomHit, row command.Roo
 	warnings, err := caution.About(trialView{ctx, f.asking}, caution.InList(h.Room))
 	h.Warning = warnings.Titles()
 	return err
-}
-
-func (x helpIndex) HostAwayUntil(r *core.Room) (core.Date, error) {
-	away, err := x.a.hostsAway(x.ctx, r)
-	return away[r.ID], err
 }
 
 // daysAway returns a host's days away, if the user may know them.
@@ -234,7 +229,7 @@ func (a *asking) daysAway(ctx context.Context, host core.ID) ([]core.Range, erro
 	return volunteers.DaysAwayOf(trialView{ctx, a}, host)
 }
 
-// fillBackground adds what [bookings.RoomDetailPlacement] needs from other records.
+// fillBackground adds what [bookings.PlacementIn] needs from other records.
 func (a *asking) fillBackground(ctx context.Context, d *rooms.RoomDetail) (err error) {
 	if d.DaysAway, err = a.daysAway(ctx, d.HostPerson()); err != nil || !a.seesAll(visibility.Stays) {
 		return err
@@ -244,15 +239,15 @@ func (a *asking) fillBackground(ctx context.Context, d *rooms.RoomDetail) (err e
 		return err
 	}
 	d.Avoided = slices.Concat(avoided[d.HostPerson()], avoided[d.ID])
-	if d.MaybeTaken, err = (helpIndex{ctx, a}).MaybeTaken(d.ID, d.HostPerson()); err != nil {
+	if d.MaybeTaken, err = (storeIndex{ctx, a}).MaybeTaken(d.ID, d.HostPerson()); err != nil {
 		return err
 	}
 	if d.HostPerson() != a.me.Person {
-		if d.Untold, err = (helpIndex{ctx, a}).Untold(&d.Room); err != nil {
+		if d.Untold, err = (storeIndex{ctx, a}).Untold(&d.Room); err != nil {
 			return err
 		}
 	}
-	if d.AwayUntil, err = (helpIndex{ctx, a}).HostAwayUntil(&d.Room); err != nil || d.LodgerLimit == 0 {
+	if d.AwayUntil, err = (storeIndex{ctx, a}).HostAwayUntil(&d.Room); err != nil || d.LodgerLimit == 0 {
 		return err
 	}
 	return a.each(ctx, `SELECT b.held_from, b.held_to, b.people FROM room r CROSS JOIN booking b ON b.room = r.room

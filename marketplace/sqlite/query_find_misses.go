@@ -10,7 +10,7 @@ import (
 )
 
 // RoomChoice is [Store.FindRooms], with the reason why each other live room was left out.
-func (s *Store) RoomChoice(ctx context.Context, search core.RoomSearch) (choice bookings.Choice, err error) {
+func (s *Store) RoomChoice(ctx context.Context, search bookings.RoomSearch) (choice bookings.RoomChoice, err error) {
 	err = s.askAbout(ctx, visibility.Planning, func(a *asking) error {
 		f, err := newFinder(ctx, a, search)
 		if err != nil {
@@ -32,14 +32,14 @@ const findMisses = `SELECT s.room, x.subject, s.cell, s.week, s.guests, s.min_ni
 		AND b.starts = (SELECT max(starts) FROM busy WHERE room = s.room AND starts < ?2)`
 
 // misses follows results.
-func (f *finder) misses(ctx context.Context) (map[core.ID]bookings.Miss, error) {
-	all, nights := map[core.ID]bookings.Miss{}, f.search.Dates
+func (f *finder) misses(ctx context.Context) (map[core.ID]bookings.RoomMiss, error) {
+	all, nights := map[core.ID]bookings.RoomMiss{}, f.search.Dates
 	p := bookings.Placement{Room: &core.Room{}, Party: f.party, Nights: nights}
 	terms := &p.Room.Facts
 	err := f.each(ctx, findMisses, []any{nights.From, nights.To, f.today}, func(scan scanner) error {
 		var row, cell int64
 		var id core.ID
-		var miss bookings.Miss
+		var miss bookings.RoomMiss
 		var reopening bool
 		err := scan(&row, &id, &cell, &miss.Week, &terms.Guests, &terms.MinNights, &terms.MaxNights, &miss.Taken.From, &miss.Taken.To, &reopening)
 		if err != nil {

@@ -24,7 +24,7 @@ func TestARoomThatOnlyFailsOnNoticeIsListedLastIfAskedFor(t *testing.T) {
 	wary := p.roomWith(1, func(f *core.RoomFacts) { f.NoticeDays = 2 })
 	p.roomWith(2, func(f *core.RoomFacts) { f.NoticeDays, f.MinNights = 2, 28 })
 	day := core.DateOf(p.c.now)
-	search := core.RoomSearch{Dates: core.Range{From: day, To: day + 14}}
+	search := bookings.RoomSearch{Dates: core.Range{From: day, To: day + 14}}
 	found := func() []bookings.RoomHit { return sure(p.lead.FindRooms(t.Context(), search)) }
 	expect.Len(t, found(), 1)
 
@@ -53,12 +53,12 @@ func TestASearchSaysWhyItLeftEachRoomOut(t *testing.T) {
 	p := newPlan(t)
 	brief := p.roomWith(1, func(f *core.RoomFacts) { f.MaxNights = 14 })
 	free := p.roomWith(2, func(f *core.RoomFacts) { f.MaxNights = 28 })
-	search := core.RoomSearch{Dates: p.dates, For: []core.ID{theArrival(t, p.lead, p.c, "RXX")}}
+	search := bookings.RoomSearch{Dates: p.dates, For: []core.ID{theArrival(t, p.lead, p.c, "RXX")}}
 	choice := sure(p.lead.RoomChoice(t.Context(), search))
 	expect.Len(t, choice.Hits, 1)
 	expect.Equal(t, choice.Hits[0].Room, free)
 	expect.Equal(t, choice.WhyNot(brief, &search), "maximum 14 nights")
 	expect.Equal(t, choice.WhyNot(p.room, &search), "taken until "+p.dates.To.Time().Format("2 Jan"))
-	_, err := p.host.RoomChoice(t.Context(), core.RoomSearch{Dates: p.dates})
+	_, err := p.host.RoomChoice(t.Context(), bookings.RoomSearch{Dates: p.dates})
 	expect.Equal(t, core.CodeOf(err), core.NotAllowed)
 }

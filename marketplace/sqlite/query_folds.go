@@ -3,6 +3,7 @@ package sqlite
 import (
 	"context"
 
+	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 )
 
@@ -79,4 +80,25 @@ func (a *asking) keptBooking(ctx context.Context, id core.ID) (*core.Room, *core
 		return kept.room, b, nil
 	}
 	return nil, nil, nil
+}
+
+// seriesFolds are the records that a series of queries has folded.
+type seriesFolds struct {
+	store    *Store
+	revision int64
+	folds    map[aggregateOfKind]folded
+}
+
+// joinSeries reuses the folds of earlier queries in a series, unless something has been written since.
+func (a *asking) joinSeries(ctx context.Context) {
+	memory := command.SeriesOf(ctx)
+	if memory == nil {
+		return
+	}
+	kept, _ := memory.Kept.(seriesFolds)
+	if kept.store != a.s || kept.revision != a.revision {
+		kept = seriesFolds{a.s, a.revision, map[aggregateOfKind]folded{}}
+		memory.Kept = kept
+	}
+	a.folds = kept.folds
 }

@@ -15,7 +15,7 @@ import (
 func (a *asking) readBusyVolunteers(ctx context.Context, rows *today.Rows) error {
 	var people []core.ID
 	accepted, soon := map[core.ID]int{}, map[core.ID]int{}
-	merges, err := helpIndex{ctx, a}.Merges()
+	merges, err := storeIndex{ctx, a}.Merges()
 	if err != nil {
 		return err
 	}
@@ -32,7 +32,7 @@ func (a *asking) readBusyVolunteers(ctx context.Context, rows *today.Rows) error
 		}
 	}
 	for _, person := range people {
-		profiles, err := helpIndex{ctx, a}.Descriptions(person)
+		profiles, err := storeIndex{ctx, a}.Descriptions(person)
 		if err != nil {
 			return err
 		}

@@ -118,8 +118,8 @@ func (a *asking) fillRent(ctx context.Context, trusts map[string]*roster.Trust) 
 	for org, t := range trusts {
 		t.Unchecked = slices.ContainsFunc(unchecked, func(code string) bool { return a.sys.OrgOn(code, a.today) == org })
 		rent := src.reviewRent(org)
-		t.Rent = rent.months.Where(func(m payment.RentpaidMonth) bool { return m.Ended })
-		t.NoPayer = rent.noTerms || slices.ContainsFunc(t.Rent, func(m payment.RentpaidMonth) bool { return m.NoPayer > 0 })
+		t.Rent = rent.months.Where(func(m payment.MonthProgress) bool { return m.Ended })
+		t.NoPayer = rent.noTerms || slices.ContainsFunc(t.Rent, func(m payment.MonthProgress) bool { return m.NoPayer > 0 })
 	}
 	return src.err
 }

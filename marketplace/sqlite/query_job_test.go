@@ -86,7 +86,7 @@ func TestMainJobIsSeenInEveryQuery(t *testing.T) {
 	arrival := do(t, s, nurse(date(2026, 12, 7), "Adaeze", "Nwosu")).Began[0]
 	stay := core.Range{From: date(2026, 12, 7), To: date(2027, 1, 4)}
 
-	search := core.RoomSearch{Dates: stay, Near: true, Lat: 51.2405, Lon: -0.6052, Features: core.Wifi | core.Desk, MaxWeek: 11500}
+	search := bookings.RoomSearch{Dates: stay, Near: true, Lat: 51.2405, Lon: -0.6052, Features: core.Wifi | core.Desk, MaxWeek: 11500}
 	hits := must[[]bookings.RoomHit](t)(s.FindRooms(ctx, search))
 	if len(hits) != 1 || hits[0].Room != r || hits[0].Title != "Quiet room near the hospital" || hits[0].HostName != "Maya Okafor" ||
 		hits[0].CapWeek != 13866 || hits[0].AvgWeek != 15407 || hits[0].DistanceKM <= 0 || hits[0].DistanceKM > 2 || hits[0].Asked != 0 {
@@ -156,14 +156,14 @@ func TestMainJobIsSeenInEveryQuery(t *testing.T) {
 	expect.Equal(t, today.StayingNow, 1)
 	expect.Equal(t, today.FreeTonight, 0)
 	expect.Equal(t, today.NightsMonth, 13)
-	rows := must[[]nights.NightsRow](t)(s.Nights(ctx, nights.NightsFilter{By: nights.ByMonth}))
+	rows := must[[]nights.Row](t)(s.Nights(ctx, nights.Filter{By: nights.ByMonth}))
 	expect.Len(t, rows, 2)
 	expect.Equal(t, rows[0].Nights, 13)
 	expect.Equal(t, rows[0].Planned, 12)
 	expect.Equal(t, rows[1].Planned, 3)
 	expect.Equal(t, rows[0].People, 1)
 	expect.Equal(t, rows[0].Saving, 13*(15407-11000)/7)
-	stays := must[[]bookings.Stay](t)(s.Stays(ctx, nights.NightsFilter{WithMonth: date(2026, 12, 1)}))
+	stays := must[[]nights.Stay](t)(s.Stays(ctx, nights.Filter{WithMonth: date(2026, 12, 1)}))
 	expect.Len(t, stays, 1)
 	expect.Equal(t, stays[0].Booking, b)
 	expect.Equal(t, stays[0].Room, r)
@@ -244,7 +244,7 @@ func TestNothingHere(t *testing.T) {
 	for name, count := range map[string]func() (int, error){
 		"rooms": func() (int, error) { r, err := s.Rooms(ctx, rooms.RoomFilter{}); return len(r), err },
 		"found": func() (int, error) {
-			r, err := s.FindRooms(ctx, core.RoomSearch{Near: true, Lat: 51})
+			r, err := s.FindRooms(ctx, bookings.RoomSearch{Near: true, Lat: 51})
 			return len(r), err
 		},
 		"bookings": func() (int, error) {
@@ -261,10 +261,10 @@ func TestNothingHere(t *testing.T) {
 			return len(r), err
 		},
 		"nights": func() (int, error) {
-			r, err := s.Nights(ctx, nights.NightsFilter{By: nights.ByMonth})
+			r, err := s.Nights(ctx, nights.Filter{By: nights.ByMonth})
 			return len(r), err
 		},
-		"stays":  func() (int, error) { r, err := s.Stays(ctx, nights.NightsFilter{}); return len(r), err },
+		"stays":  func() (int, error) { r, err := s.Stays(ctx, nights.Filter{}); return len(r), err },
 		"homes":  func() (int, error) { r, err := s.Homes(ctx); return len(r), err },
 		"audit":  func() (int, error) { r, err := s.Audit(ctx); return len(r), err },
 		"thread": func() (int, error) { r, err := s.Thread(ctx, none); return len(r), err },

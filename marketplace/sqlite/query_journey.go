@@ -96,8 +96,8 @@ func (a *asking) journey(ctx context.Context, id core.ID, unseal bool) (j arriva
 }
 
 // journeyBeds returns the bookings of each arrival, ordered by id.
-func (a *asking) journeyBeds(ctx context.Context, theArrivals ...core.ID) (map[core.ID][]arrivals.JourneyBed, error) {
-	all := make(map[core.ID][]arrivals.JourneyBed, len(theArrivals))
+func (a *asking) journeyBeds(ctx context.Context, ids ...core.ID) (map[core.ID][]arrivals.JourneyBed, error) {
+	all := make(map[core.ID][]arrivals.JourneyBed, len(ids))
 	stopped, err := a.stoppedRooms(ctx)
 	if err != nil {
 		return nil, err
@@ -107,9 +107,9 @@ func (a *asking) journeyBeds(ctx context.Context, theArrivals ...core.ID) (map[c
 	err = eachPlannedBed(ctx, a, `SELECT j.key, `+plannedBedColumns+`, r.supply = ?2, b.rtr_on > 0, b.way_in_at, r.home IS NULL, r.room,
 			b.accepted_at, r.outcode, b.rent_at, ifnull(b.host, b.owner), r.home, r.safety_dated = 0
 		FROM json_each(?1) j CROSS JOIN booking_person p ON p.arrival = unhex(j.value) `+plannedBedJoins+` ORDER BY b.id`,
-		[]any{list(theArrivals), core.SupplyHome}, func(i int, planned command.PlannedBed) {
+		[]any{list(ids), core.SupplyHome}, func(i int, planned command.PlannedBed) {
 			bed.PlannedBed, bed.Stopped = planned, stopped[room] && planned.LeftOn.IsZero()
-			all[theArrivals[i]] = append(all[theArrivals[i]], bed)
+			all[ids[i]] = append(all[ids[i]], bed)
 		}, &bed.InHome, &bed.RightToRent, &bed.WayInAt, &bed.NoAddress, &room, &bed.Accepted, &bed.Outcode, &bed.RentChanged, &bed.Host, &bed.Home,
 		&bed.Undated)
 	for _, beds := range all {
@@ -123,7 +123,7 @@ func (a *asking) journeyBeds(ctx context.Context, theArrivals ...core.ID) (map[c
 }
 
 // journeyPairings returns the pairings of each arrival, ordered by id.
-func (a *asking) journeyPairings(ctx context.Context, theArrivals ...core.ID) (map[core.ID][]arrivals.JourneyPairing, error) {
+func (a *asking) journeyPairings(ctx context.Context, ids ...core.ID) (map[core.ID][]arrivals.JourneyPairing, error) {
 	const contacts = "FROM contact c WHERE c.pairing = p.pairing"
 	const heard = "(SELECT ifnull(max(happened), 0) " + contacts + " AND how <> ?2)"
 	type row struct {
@@ -137,7 +137,7 @@ func (a *asking) journeyPairings(ctx context.Context, theArrivals ...core.ID) (m
 			iif(p.state = {pairing: accepted}, 0, max(p.stopped_at, p.called_off)),
 			iif(o.kind IN ({help: mentor, coach}), (SELECT value FROM text WHERE entry = o.text_entry AND field = {field: title}), '')
 		FROM json_each(?1) j CROSS JOIN pairing p ON p.arrival = unhex(j.value) CROSS JOIN offer o ON o.offer = p.offer ORDER BY p.id`,
-		[]any{list(theArrivals), core.ContactMissed}, func(p *row) []any {
+		[]any{list(ids), core.ContactMissed}, func(p *row) []any {
 			return []any{
 				&p.guest, &p.Pairing, &p.State, &p.Deadline, &p.At, &p.Asked, &p.Answered, &p.Noted, &p.By,
 				&p.Gone, &p.Volunteer, &p.Kind, &p.Heard, &p.Tried, &p.Logged, &p.Dropped, &p.title,
@@ -150,7 +150,7 @@ func (a *asking) journeyPairings(ctx context.Context, theArrivals ...core.ID) (m
 		if p.State == core.PairingAccepted || p.State == core.PairingAsked {
 			p.Stopped, err = safety.Guards{}.IsStopped(trialView{ctx, a}, p.Volunteer)
 		}
-		all[theArrivals[p.guest]] = append(all[theArrivals[p.guest]], p.JourneyPairing)
+		all[ids[p.guest]] = append(all[ids[p.guest]], p.JourneyPairing)
 	}
 	return all, err
 }
@@ -181,4 +181,28 @@ func (a *asking) pastoralCopy(ctx context.Context, id core.ID) (map[core.Field]s
 		return nil, err
 	}
 	return arrival.OpenedBy(a.me, a.open(ctx))
+}
+
+// Steps returns the newest steps of an organisation, or of the whole system for "".
+func (s *Store) Steps(ctx context.Context, org string) (steps arrivals.Steps, err error) {
+	err = s.ask(ctx, func(a *asking) error {
+		all, err := a.journeySets(ctx)
+		steps = arrivals.StepsOf(a.sys, all, org, core.MaxDate)
+		return err
+	})
+	return steps, err
+}
+
+// journeySets reads the statements that decide the steps, once a query.
+func (a *asking) journeySets(ctx context.Context) ([]command.Statement, error) {
+	if a.journeys != nil {
+		return a.journeys, nil
+	}
+	sets, err := a.s.statements(ctx, a.querier, core.JourneySet{}.Kind())
+	if err != nil {
+		return nil, err
+	}
+	chosen, err := a.s.statements(ctx, a.querier, core.StepsChosen{}.Kind())
+	a.journeys = append(sets, chosen...)
+	return a.journeys, err
 }

@@ -6,12 +6,13 @@ import (
 	"slices"
 
 	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/computer"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/today"
-	"settle.example/settle/marketplace/volunteers"
 )
 
 // keeper describes the keeper of a room or offer. owner is the room's host, if any.
@@ -46,11 +47,6 @@ func (a *asking) keeper(ctx context.Context, id core.DeviceID, owner core.ID) (c
 	return k, err
 }
 
-// Keeper lets a command say whose computer it waits for.
-func (x helpIndex) Keeper(id core.DeviceID) (command.KeeperRow, error) {
-	return x.a.keeper(x.ctx, id, core.ID{})
-}
-
 // lastActive returns the later of a device's last contact and its newest entry, and whether it claims to be always on.
 func (a *asking) lastActive(ctx context.Context, id core.DeviceID) (at core.Instant, alwaysOn bool, err error) {
 	at, alwaysOn, err = a.lastContact(ctx, id)
@@ -79,8 +75,8 @@ func (a *asking) lastContact(ctx context.Context, id core.DeviceID) (at core.Ins
 }
 
 // turn says which person or device a booking is waiting for.
-func (a *asking) turn(ctx context.Context, r *core.Room, b *core.Booking) (rooms.Turn, error) {
-	s := rooms.Turn{For: r.WaitsFor(a.sys, b, a.now)}
+func (a *asking) turn(ctx context.Context, r *core.Room, b *core.Booking) (bookings.Turn, error) {
+	s := bookings.Turn{For: r.WaitsFor(a.sys, b, a.now)}
 	var err error
 	if s.Keeper, err = a.keeper(ctx, r.Keeper, r.Facts.Host); err != nil {
 		return s, err
@@ -103,7 +99,7 @@ func (a *asking) turn(ctx context.Context, r *core.Room, b *core.Booking) (rooms
 		return s, err
 	}
 	if s.For == core.WaitsForHost {
-		if s.HostOnly, err = volunteers.AnswersInPerson(trialView{ctx, a}, r.Facts.Host); err != nil {
+		if s.HostOnly, err = members.AnswersInPerson(trialView{ctx, a}, r.Facts.Host); err != nil {
 			return s, err
 		}
 	}
@@ -127,11 +123,11 @@ func (a *asking) turn(ctx context.Context, r *core.Room, b *core.Booking) (rooms
 
 // Turns returns, by booking id, whom each booking is waiting for. It omits those that wait for nobody. Each room is
 // folded, so ask only for the bookings on screen.
-func (s *Store) Turns(ctx context.Context, bookings []core.ID) (map[core.ID]rooms.Turn, error) {
-	turns := map[core.ID]rooms.Turn{}
+func (s *Store) Turns(ctx context.Context, theBookings []core.ID) (map[core.ID]bookings.Turn, error) {
+	turns := map[core.ID]bookings.Turn{}
 	err := s.ask(ctx, func(a *asking) error {
 		rooms := map[core.ID]*core.Room{}
-		for _, id := range bookings {
+		for _, id := range theBookings {
 			if err := a.requireBooking(ctx, id); core.CodeOf(err) == core.NotAllowed {
 				continue
 			} else if err != nil {

@@ -35,7 +35,7 @@ func TestWhereARequestStands(t *testing.T) {
 		Personal: core.Personal{Given: "Adaeze", Family: "Nwosu"},
 	}).Began[0]
 	booking := do(t, s, bookings.RequestBooking{Room: room, Arrivals: []core.ID{arrival}, Dates: core.Range{From: today + 35, To: today + 63}}).Began[0]
-	at := func(s *sqlite.Store) rooms.Turn {
+	at := func(s *sqlite.Store) bookings.Turn {
 		t.Helper()
 		d, err := s.BookingDetail(ctx, booking)
 		if err != nil {

@@ -241,7 +241,7 @@ func TestRoomsAreFound(t *testing.T) {
 	if n := must[int](t)(s.CountRooms(ctx, rooms.RoomFilter{Reprice: true})); n != 2 {
 		t.Errorf("%d rooms are to re-price", n)
 	}
-	expect.Len(t, must[[]bookings.RoomHit](t)(s.FindRooms(ctx, core.RoomSearch{})), 0) // rooms over the cap are not found
+	expect.Len(t, must[[]bookings.RoomHit](t)(s.FindRooms(ctx, bookings.RoomSearch{})), 0) // rooms over the cap are not found
 	policies := must[[]rooms.CapPolicy](t)(s.CapPolicies(ctx))
 	expect.Len(t, policies, 2)
 	expect.Equal(t, policies[0].Now, true)
@@ -304,7 +304,7 @@ func TestFullHomeIsNotFound(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			var ids []core.ID
-			for _, h := range must[[]bookings.RoomHit](t)(s.FindRooms(ctx, core.RoomSearch{
+			for _, h := range must[[]bookings.RoomHit](t)(s.FindRooms(ctx, bookings.RoomSearch{
 				Dates: want.dates, Near: want.near, Lat: 51.24, Lon: -0.6, Limit: want.limit,
 			})) {
 				ids = append(ids, h.Room)

@@ -3,12 +3,9 @@ package sqlite
 import (
 	"cmp"
 	"context"
-	"encoding/binary"
-	"errors"
 	"maps"
 	"slices"
 
-	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/nights"
@@ -16,8 +13,8 @@ import (
 )
 
 // Nights implements [query.Queries]. The rules of the ledger are NightsReport's.
-func (s *Store) Nights(ctx context.Context, f nights.NightsFilter) ([]nights.NightsRow, error) {
-	var rows []nights.NightsRow
+func (s *Store) Nights(ctx context.Context, f nights.Filter) ([]nights.Row, error) {
+	var rows []nights.Row
 	err := s.ask(ctx, func(a *asking) error {
 		if (f.By&nights.ByArea != 0 || f.Area != "") && !a.seesAll(visibility.Areas) {
 			return visibility.Areas.Refusal()
@@ -40,8 +37,8 @@ const keptRecords = `WITH RECURSIVE chain (merged, kept) AS (SELECT id, joined_t
 	SELECT merged, kept FROM chain WHERE kept NOT IN (SELECT merged FROM chain)`
 
 // nightsReport returns an empty report that counts a guest once, however many records she had.
-func (a *asking) nightsReport(ctx context.Context, f nights.NightsFilter) (*nights.NightsReport, error) {
-	report := nights.NewNightsReport(f, a.sys)
+func (a *asking) nightsReport(ctx context.Context, f nights.Filter) (*nights.Report, error) {
+	report := nights.NewReport(f, a.sys)
 	return report, a.each(ctx, keptRecords, nil, func(scan scanner) error {
 		var merged, kept core.ID
 		err := scan(&merged, &kept)
@@ -52,8 +49,8 @@ func (a *asking) nightsReport(ctx context.Context, f nights.NightsFilter) (*nigh
 
 // Stays implements [query.Queries], in the order of their first nights. Anyone but a lead or coordinator gets only
 // the stays in their own rooms.
-func (s *Store) Stays(ctx context.Context, f nights.NightsFilter) ([]bookings.Stay, error) {
-	var stays []bookings.Stay
+func (s *Store) Stays(ctx context.Context, f nights.Filter) ([]nights.Stay, error) {
+	var stays []nights.Stay
 	err := s.ask(ctx, func(a *asking) error {
 		scope := stayScope{since: f.From, supply: true, away: true, rentOnly: !f.WithMonth.IsZero()}
 		if !a.seesAll(visibility.Stays) {
@@ -64,13 +61,13 @@ func (s *Store) Stays(ctx context.Context, f nights.NightsFilter) ([]bookings.St
 			return err
 		}
 		stays = nights.SelectStays(all, f, a.sys)
-		slices.SortFunc(stays, func(x, y bookings.Stay) int {
+		slices.SortFunc(stays, func(x, y nights.Stay) int {
 			return cmp.Or(cmp.Compare(firstNight(x), firstNight(y)), slices.Compare(x.Booking[:], y.Booking[:]))
 		})
 		if f.Unnamed && a.mask == nil { // describing also hides who stayed from someone who is kept from them
 			return nil
 		}
-		return a.describe(ctx, stays)
+		return a.describeStays(ctx, stays)
 	})
 	return stays, err
 }
@@ -90,7 +87,7 @@ func (s *Store) HostYears(ctx context.Context, person core.ID) ([]nights.HostYea
 		if err != nil {
 			return err
 		}
-		if err := a.describe(ctx, stays); err != nil {
+		if err := a.describeStays(ctx, stays); err != nil {
 			return err
 		}
 		if err := a.planFromLandings(ctx, stays); err != nil {
@@ -105,7 +102,7 @@ func (s *Store) HostYears(ctx context.Context, person core.ID) ([]nights.HostYea
 }
 
 // planFromLandings leaves out the nights that a late guest will miss, so that a host expects what the exports will pay.
-func (a *asking) planFromLandings(ctx context.Context, stays []bookings.Stay) error {
+func (a *asking) planFromLandings(ctx context.Context, stays []nights.Stay) error {
 	for i := range stays {
 		s := &stays[i]
 		if s.Paid.Nights() > 0 || s.Planned.Nights() <= 0 || s.Imported != nil {
@@ -157,8 +154,8 @@ func (a *asking) fillLettings(ctx context.Context, l *nights.Lettings, host core
 	return nil
 }
 
-// describe fills in the titles, and the guests' names or aliases.
-func (a *asking) describe(ctx context.Context, stays []bookings.Stay) error {
+// describeStays fills in the titles, and the guests' names or aliases.
+func (a *asking) describeStays(ctx context.Context, stays []nights.Stay) error {
 	for i := range stays {
 		s := &stays[i]
 		if s.Imported != nil {
@@ -183,7 +180,7 @@ func (a *asking) describe(ctx context.Context, stays []bookings.Stay) error {
 	return nil
 }
 
-func firstNight(s bookings.Stay) core.Date {
+func firstNight(s nights.Stay) core.Date {
 	if s.Paid.Nights() > 0 {
 		return s.Paid.From
 	}
@@ -206,20 +203,20 @@ type stayScope struct {
 	held  bool      // so may rooms with no nights held between then and today
 
 	supply   bool // imported stays need that of their rooms
-	away     bool // see [bookings.Stay.Away]
+	away     bool // see [nights.Stay.Away]
 	rentOnly bool // it does not matter which nights were empty, and finding those takes time
 }
 
 // ledger returns the stays as of today, both booked and imported. Titles and guests are empty.
-func (a *asking) ledger(ctx context.Context, scope stayScope) ([]bookings.Stay, error) {
-	var stays []bookings.Stay
-	err := a.eachStay(ctx, scope, func(s *bookings.Stay) { stays = append(stays, *s) })
+func (a *asking) ledger(ctx context.Context, scope stayScope) ([]nights.Stay, error) {
+	var stays []nights.Stay
+	err := a.eachStay(ctx, scope, func(s *nights.Stay) { stays = append(stays, *s) })
 	return stays, err
 }
 
 // eachStay is like ledger, but calls take with one reused Stay. [nights.EachStay] decides which nights are slept and
 // which are planned.
-func (a *asking) eachStay(ctx context.Context, scope stayScope, take func(*bookings.Stay)) error {
+func (a *asking) eachStay(ctx context.Context, scope stayScope, take func(*nights.Stay)) error {
 	imported, err := a.importedStays(ctx, scope.since)
 	if err == nil && scope.supply {
 		err = a.fillFromListings(ctx, imported)
@@ -247,7 +244,7 @@ func (a *asking) eachStay(ctx context.Context, scope stayScope, take func(*booki
 	if err != nil {
 		return err
 	}
-	takeShown := func(s *bookings.Stay) {
+	takeShown := func(s *nights.Stay) {
 		if markAway(s); !a.mask.alters(s.Booking) { // its dates and rent would say where the guest is
 			take(s)
 		}
@@ -267,12 +264,12 @@ func (a *asking) eachStay(ctx context.Context, scope stayScope, take func(*booki
 }
 
 // fillFromListings gives imported stays the supply and host of their rooms, where those are listed.
-func (a *asking) fillFromListings(ctx context.Context, imported []bookings.Stay) error {
-	byRoom := map[core.ID][]*bookings.Stay{}
+func (a *asking) fillFromListings(ctx context.Context, imported []nights.Stay) error {
+	byRoom := map[core.ID][]*nights.Stay{}
 	for i, s := range imported {
 		byRoom[s.Room] = append(byRoom[s.Room], &imported[i])
 	}
-	rooms, err := helpIndex{ctx, a}.Rooms(command.RoomSet{IDs: slices.Collect(maps.Keys(byRoom))})
+	rooms, err := storeIndex{ctx, a}.Rooms(command.RoomSet{IDs: slices.Collect(maps.Keys(byRoom))})
 	for _, r := range rooms {
 		for _, s := range byRoom[r.ID] {
 			s.Supply, s.SupplyUnknown, s.Home, s.HostID = r.Supply, false, r.Home, cmp.Or(s.HostID, r.Host)
@@ -282,7 +279,7 @@ func (a *asking) fillFromListings(ctx context.Context, imported []bookings.Stay)
 }
 
 // setAsideUncapped treats an imported stay in an organisation's listed room like a booked one.
-func (a *asking) setAsideUncapped(ctx context.Context, s *bookings.Stay) error {
+func (a *asking) setAsideUncapped(ctx context.Context, s *nights.Stay) error {
 	if policy, ok := a.sys.CapByRef(s.Cap); !ok || !policy.HomesOnly {
 		return nil
 	}
@@ -322,122 +319,47 @@ func (a *asking) eachBookedRoom(ctx context.Context, condition string, args []an
 	})
 }
 
-var errPacked = errors.New("the saved details of the stays cannot be read")
-
-// unpacker decodes the output of packStays. It reuses its memory from room to room.
-type unpacker struct {
-	rest     []byte
-	bad      bool
-	words    map[string]string // interned strings
-	people   []core.ID         // shared by all rooms: stays keep slices of it
-	bookings []*core.Booking
-}
-
-// room fills r with a room and its bookings, whose cap policies are named by their rows.
-func (u *unpacker) room(packed []byte, policies map[int64]core.Ref, r *core.Room) error {
-	u.rest, u.bad = packed, false
-	r.ID, r.Facts.Home, r.Facts.Host = u.id(), u.id(), u.id()
-	r.Facts.Supply = core.Supply(u.number())
-	r.Facts.HostOrg = u.text()
-	n := 0
-	for ; len(u.rest) > 0 && !u.bad; n++ {
-		if n == len(u.bookings) {
-			u.bookings = append(u.bookings, &core.Booking{})
+// FixBlocks returns [nights.BlockEnds] for the whole system, and records any new block so that it never moves.
+func (s *Store) FixBlocks(ctx context.Context, enough int) ([]core.Date, error) {
+	var fixed []core.Date
+	ends, err := get(ctx, s.ask, func(a *asking) ([]core.Date, error) {
+		statements, err := s.statements(ctx, a.querier, core.BlocksFixed{}.Kind())
+		if err != nil {
+			return nil, err
 		}
-		u.booking(policies, u.bookings[n])
+		fixed = nights.FixedBlocks(statements)
+		stays, err := a.ledger(ctx, stayScope{})
+		return nights.BlockEnds(fixed, stays, enough, a.today), err
+	})
+	if err == nil && len(ends) > len(fixed) {
+		_, err = s.Do(ctx, nights.FixBlocks{Ends: ends})
 	}
-	r.Bookings = u.bookings[:n]
-	if u.bad {
-		return errPacked
-	}
-	return nil
+	return ends, err
 }
 
-func (u *unpacker) booking(policies map[int64]core.Ref, b *core.Booking) {
-	b.ID = u.id()
-	b.Dates.From, b.Dates.To = u.date(), u.date()
-	b.Held.From, b.Held.To = u.date(), u.date()
-	b.ArrivedOn, b.LeftOn = u.date(), u.date()
-	b.State, b.ConfirmBy = core.BookingState(u.number()), core.Instant(u.number())
-	b.Week = core.Pence(u.number())
-	b.Cap = policies[u.number()]
-	b.Included = core.Included(u.number())
-	b.Area = u.text()
-	b.Facts.GuestOrg = u.text()
-	b.Facts.Groups = append(b.Facts.Groups[:0], u.text())
-	first := len(u.people)
-	for ids := u.take(uint64(len(core.ID{}))); len(ids) > 0; ids = ids[len(core.ID{}):] {
-		u.people = append(u.people, core.ID(ids[:len(core.ID{})]))
+// awayMarker returns a function that fills in [nights.Stay.Away]. No host's figures show it for their own room,
+// because they may not have been told that their guest has gone.
+func (a *asking) awayMarker(ctx context.Context, scope stayScope) (func(*nights.Stay), error) {
+	if !scope.away || scope.rentOnly || !a.seesAll(visibility.Stays) {
+		return func(*nights.Stay) {}, nil
 	}
-	b.Facts.People = u.people[first:len(u.people):len(u.people)]
-	b.GuestsLeft = nil
-	for n := u.number(); n > 0 && !u.bad; n-- {
-		if place, on := u.number(), u.date(); place >= 0 && place < int64(len(b.Facts.People)) {
-			b.GuestsLeft = append(b.GuestsLeft, core.GuestLeft{Arrival: b.Facts.People[place], On: on})
+	lists, err := entriesWhere(ctx, a.querier, "id IN (SELECT entry FROM statement WHERE kind = ?)", core.RentExported{}.Kind())
+	if err != nil {
+		return nil, err
+	}
+	away := map[core.ID][]core.Range{}
+	for _, e := range lists {
+		if list, ok := factIn[*core.RentExported](e); ok {
+			for _, chosen := range list.AsBooked {
+				away[chosen.Booking] = append(away[chosen.Booking], chosen.Nights)
+			}
 		}
 	}
-	b.Noted = u.notes()
-	b.Earlier, b.Late = nil, nil
-	for n := u.number(); n > 0 && !u.bad; n-- {
-		b.Earlier = append(b.Earlier, core.EarlierRent{Until: u.date(), Week: core.Pence(u.number()), Cap: policies[u.number()]})
-	}
-	for n := u.number(); n > 0 && !u.bad; n-- {
-		b.Late = append(b.Late, core.LateNights{Range: core.Range{From: u.date(), To: u.date()}, On: u.date()})
-	}
-}
-
-// notes reads a stay's notes, or returns nil if it has none.
-func (u *unpacker) notes() *core.StayNotes {
-	on := u.number()
-	if on == 0 {
-		return nil
-	}
-	notes := &core.StayNotes{On: core.Date(on)}
-	for n := u.number(); n > 0 && !u.bad; n-- {
-		notes.Nights = append(notes.Nights, core.Range{From: u.date(), To: u.date()})
-	}
-	return notes
-}
-
-func (u *unpacker) date() core.Date { return core.Date(u.number()) }
-
-func (u *unpacker) number() int64 {
-	v, n := binary.Varint(u.rest)
-	if n <= 0 {
-		u.bad, u.rest = true, nil
-		return 0
-	}
-	u.rest = u.rest[n:]
-	return v
-}
-
-// take reads a count and returns that many elements of size bytes.
-func (u *unpacker) take(size uint64) []byte {
-	v, n := binary.Uvarint(u.rest)
-	if n <= 0 || v > uint64(len(u.rest)-n)/size {
-		u.bad, u.rest = true, nil
-		return nil
-	}
-	b := u.rest[n : uint64(n)+v*size]
-	u.rest = u.rest[uint64(n)+v*size:]
-	return b
-}
-
-func (u *unpacker) id() (id core.ID) {
-	if len(u.rest) < len(id) {
-		u.bad, u.rest = true, nil
-		return id
-	}
-	u.rest = u.rest[copy(id[:], u.rest):]
-	return id
-}
-
-func (u *unpacker) text() string {
-	b := u.take(1)
-	if word, ok := u.words[string(b)]; ok {
-		return word
-	}
-	word := string(b)
-	u.words[word] = word
-	return word
+	return func(s *nights.Stay) {
+		if len(away) == 0 || s.HostID == a.me.Person {
+			return
+		}
+		// A departure that was then recorded among those nights says better when the guests went.
+		s.Away = slices.DeleteFunc(slices.Clone(away[s.Booking]), func(nights core.Range) bool { return nights.To > s.Paid.To })
+	}, nil
 }

@@ -27,8 +27,8 @@ func (p *mailing) bookOnlyNora() {
 
 func (p *mailing) keepDates() { p.do(p.lead, arrivals.Arrange{Arrival: p.guest, Gap: core.GapAstray}) }
 
-func (p *mailing) nightsIn(days core.Range) (whole nights.NightsRow) {
-	for _, row := range sure(p.lead.Nights(ctx, nights.NightsFilter{From: days.From, To: days.To})) {
+func (p *mailing) nightsIn(days core.Range) (whole nights.Row) {
+	for _, row := range sure(p.lead.Nights(ctx, nights.Filter{From: days.From, To: days.To})) {
 		whole = row
 	}
 	return whole
@@ -60,14 +60,14 @@ func TestNightsCountFromMovingInAndRentFromTheRecord(t *testing.T) {
 			}
 			p.goTo(p.dates.To - 1)
 			if c.kept || c.lands < 10 {
-				p.equal(sure(p.lead.Caveats(ctx, nights.NightsFilter{})).Unrecorded.Nights, c.nights-1)
+				p.equal(sure(p.lead.Caveats(ctx, nights.Filter{})).Unrecorded.Nights, c.nights-1)
 			}
 			p.do(p.lead, bookings.MarkArrived{Booking: p.booking, On: p.dates.From + c.recorded})
 			p.goTo(p.dates.To)
 
 			page, rent := sure(p.lead.BookingDetail(ctx, p.booking)), core.Rent(98_00, c.paid)
 			want := []any{c.nights, rent, core.Rent(page.AvgWeek, c.nights) - rent}
-			whole, stay := p.nightsIn(core.Range{}), sure(p.lead.Stays(ctx, nights.NightsFilter{}))[0]
+			whole, stay := p.nightsIn(core.Range{}), sure(p.lead.Stays(ctx, nights.Filter{}))[0]
 			expect.Equal(t, []any{whole.Nights, whole.Rent, whole.Saving}, want)
 			expect.Equal(t, []any{stay.Occupied().Nights(), stay.Rent(), stay.Saving()}, want)
 			nights, pageRent := nights.SleptBy(&page.Fold, p.dates.To)
@@ -90,7 +90,7 @@ func TestEmptyNightsHaveRentButNoGuest(t *testing.T) {
 	week := core.Range{From: p.dates.From, To: p.dates.From + 7}
 	empty := p.nightsIn(week)
 	expect.Equal(t, []any{empty.Nights, empty.People, empty.Rent, empty.Saving}, []any{0, 0, core.Pence(98_00), core.Pence(-98_00)})
-	_, total, _ := report.Ledger{Rows: []nights.NightsRow{empty}, Whole: empty, From: week.From, To: week.To}.Published()
+	_, total, _ := report.Ledger{Rows: []nights.Row{empty}, Whole: empty, From: week.From, To: week.To}.Published()
 	p.equal(total.Rent, report.Suppressed())
 	p.equal(sure(safety.Read(ctx, p.founder, safety.FiguresOf, safety.Period{Days: week})).Stayed, 0)
 

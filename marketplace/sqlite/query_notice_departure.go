@@ -4,8 +4,6 @@ import (
 	"context"
 	"slices"
 
-	"settle.example/settle/marketplace/bookings"
-	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/notice"
 	"settle.example/settle/marketplace/notice/coming"
@@ -46,7 +44,7 @@ func (a *asking) fillDeparture(ctx context.Context, g *notice.Agreement) error {
 	if err != nil {
 		return err
 	}
-	if notice.NewsOf(core.StateEndedEarly, notice.Facts{ByThem: byHost, AskedAgain: staysOn && !d.Sharer}).Kind != notice.EarlyEnd {
+	if notice.VerdictOf(core.StateEndedEarly, notice.Circumstances{ByThem: byHost, AskedAgain: staysOn && !d.Sharer}).Kind != notice.NewsEarlyEnd {
 		return nil
 	}
 	d.At = g.Since
@@ -62,7 +60,7 @@ func (a *asking) fillDeparture(ctx context.Context, g *notice.Agreement) error {
 }
 
 // markUntold marks the reductions of rent that would announce an early departure.
-func (a *asking) markUntold(ctx context.Context, rent payment.RentpaidAmounts) error {
+func (a *asking) markUntold(ctx context.Context, rent payment.Amounts) error {
 	for i, amount := range rent {
 		if amount.Pence >= 0 || amount.Booking.IsZero() {
 			continue
@@ -85,88 +83,9 @@ func (a *asking) untoldDeparture(ctx context.Context, booking core.ID) (notice.D
 	return found[0].Departure, nil
 }
 
-// Untold reads less than untoldDeparture, because searches for a bed ask it, and notices depend on those. Its answer
-// does not depend on the user's trust. It includes the nights of any other listing that may be for the same bed.
-func (x helpIndex) Untold(r *core.Room) (all []command.UntoldNights, _ error) {
-	elsewhere, err := x.bookingsOfVacatedTwins(r)
-	if err != nil {
-		return nil, err
-	}
-	for _, b := range slices.Concat(r.Bookings, elsewhere) {
-		if b.Dates.To <= x.a.today || b.LeftOn.IsZero() && len(b.GuestsLeft) == 0 {
-			continue
-		}
-		if _, until := b.Reopening(); x.a.now <= until { // the guest is still there
-			continue
-		}
-		g := notice.Agreement{ID: b.ID}
-		_, err := one(x.ctx, x.a, `SELECT r.id, ifnull(b.host, b.owner), max(b.asked_at, b.accepted_at, b.confirmed_at, b.ended_at),
-			`+earlyDeparture+`, NOT `+endedEarly+` FROM booking b CROSS JOIN room r ON r.room = b.room WHERE b.id = ?`,
-			[]any{b.ID}, &g.Room, &g.Person, &g.Since, &g.Departure.On, &g.Departure.Sharer)
-		if err != nil {
-			return nil, err
-		}
-		g.OfTrust = g.Person.IsZero() && r.Facts.Supply != core.SupplyHome
-		if err := x.a.fillDeparture(x.ctx, &g); err != nil {
-			return nil, err
-		}
-		given, err := x.a.noticesGiven(x.ctx, []core.ID{b.ID})
-		if err != nil {
-			return nil, err
-		}
-		if g.Given = given[b.ID]; g.HasUntoldDeparture() && g.Departure.IsSinceUpgrade() {
-			all = append(all, command.UntoldNights{Booking: b.ID, Nights: core.Range{From: g.Departure.On, To: b.Dates.To}})
-		}
-	}
-	return all, nil
-}
-
-// vacatedRooms returns, by host, the rooms in which a guest has given up nights that are still to come.
-func (x helpIndex) vacatedRooms() (map[core.ID][]core.ID, error) {
-	type key struct{}
-	if byHost, ok := x.Memo()[key{}].(map[core.ID][]core.ID); ok {
-		return byHost, nil
-	}
-	rows, err := collect(x.ctx, x.a, `SELECT ifnull(r.host, r.owner), r.id FROM booking b CROSS JOIN room r ON r.room = b.room
-		WHERE b.news_at > 0 AND b.left_on BETWEEN 1 AND b.ends - 1 AND b.ends > ?`,
-		[]any{x.a.today}, func(row *[2]core.ID) []any { return []any{&row[0], &row[1]} })
-	if err != nil {
-		return nil, err
-	}
-	byHost := map[core.ID][]core.ID{}
-	for _, row := range rows {
-		if host, room := row[0], row[1]; !slices.Contains(byHost[host], room) {
-			byHost[host] = append(byHost[host], room)
-		}
-	}
-	x.Memo()[key{}] = byHost
-	return byHost, nil
-}
-
-func (x helpIndex) bookingsOfVacatedTwins(r *core.Room) (all []*core.Booking, _ error) {
-	vacated, err := x.vacatedRooms()
-	for _, id := range vacated[r.HostPerson()] {
-		if id == r.ID || r.Facts.Supply != core.SupplyHome {
-			continue
-		}
-		other, err := trialView(x).Room(id)
-		if err != nil {
-			return nil, err
-		}
-		twin, err := bookings.LooksLikeTwinOf(trialView(x), r, other)
-		if err != nil {
-			return nil, err
-		}
-		if twin || !r.HostPerson().IsZero() && x.a.mayShareBed(r, other) {
-			all = append(all, other.Bookings...)
-		}
-	}
-	return all, err
-}
-
 // withoutUntold returns the nights that Settle can propose.
 func (a *asking) withoutUntold(ctx context.Context, r *core.Room, free []core.Range) (rest []core.Range, _ error) {
-	untold, err := helpIndex{ctx, a}.Untold(r)
+	untold, err := storeIndex{ctx, a}.Untold(r)
 	var hidden []core.Range
 	for _, u := range untold {
 		hidden = append(hidden, u.Nights)

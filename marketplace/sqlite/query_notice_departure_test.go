@@ -32,7 +32,7 @@ func newVacated(t *testing.T) vacated {
 }
 
 func (p vacated) hits(s *sqlite.Store, suggest bool) []bookings.RoomHit {
-	return sure(s.FindRooms(p.t.Context(), core.RoomSearch{Dates: p.request.Dates, Suggest: suggest}))
+	return sure(s.FindRooms(p.t.Context(), bookings.RoomSearch{Dates: p.request.Dates, Suggest: suggest}))
 }
 
 func (p vacated) isProposed(s *sqlite.Store) bool {
@@ -68,7 +68,7 @@ func TestNoRequestTellsAHostThatTheirGuestHasGone(t *testing.T) {
 	}
 	p.equal(p.isProposed(p.lead), false)
 
-	p.do(p.lead, sure(phonecall.Open(t.Context(), p.lead, p.booking)).Told(core.InstantOf(p.c.now)))
+	p.do(p.lead, sure(phonecall.OpenNotice(t.Context(), p.lead, p.booking)).Told(core.InstantOf(p.c.now)))
 	p.equal(p.hits(p.lead, true)[0].Findings.Has(rooms.Untold), false)
 	p.equal(p.isProposed(p.lead), true)
 	p.do(p.lead, r)

@@ -9,9 +9,9 @@ import (
 	"settle.example/settle/marketplace/safety"
 )
 
-var stageOf = map[notice.Kind]notice.Stage{
-	notice.Question: notice.Asked, notice.Updates: notice.Accepted, notice.Confirmation: notice.Confirmed,
-	notice.Cancellation: notice.Cancelled, notice.Withdrawal: notice.Withdrawn,
+var stageOf = map[notice.NewsKind]notice.Stage{
+	notice.NewsQuestion: notice.Asked, notice.NewsUpdates: notice.Accepted, notice.NewsConfirmation: notice.Confirmed,
+	notice.NewsCancellation: notice.Cancelled, notice.NewsWithdrawal: notice.Withdrawn,
 }
 
 // These find whether a later request for the same guest is under way, and whether its host or volunteer knew of one.
@@ -43,7 +43,7 @@ const (
 )
 
 // stageBooking gathers what package notice needs to know about a booking.
-func (a *asking) stageBooking(ctx context.Context, g *notice.Agreement, state core.BookingState, facts notice.Facts) error {
+func (a *asking) stageBooking(ctx context.Context, g *notice.Agreement, state core.BookingState, facts notice.Circumstances) error {
 	if !g.Deadline.IsZero() && g.Deadline < a.now {
 		state, g.Since = core.StateExpired, g.Deadline
 	} else if state.In(core.StateExpired, core.StateNoShow) {
@@ -61,14 +61,14 @@ func (a *asking) stageBooking(ctx context.Context, g *notice.Agreement, state co
 	if state == core.StateDeclined {
 		facts.Agreed, g.ByThem = g.Clashed, !g.Clashed
 	}
-	if notice.NewsOf(state, facts).Cause == notice.Expired {
+	if notice.VerdictOf(state, facts).Cause == notice.CauseExpired {
 		var underWay, known bool
 		if _, err := one(ctx, a, laterBookings, []any{g.ID, a.now}, &underWay, &known); err != nil {
 			return err
 		}
 		facts.AskedAgain = underWay || known
 	}
-	v := notice.NewsOf(state, facts)
+	v := notice.VerdictOf(state, facts)
 	if v.IsEnding() {
 		if _, err := one(ctx, a, sameHostBookings, []any{g.ID, a.now, a.today}, &g.Replaced, &g.HasAnother); err != nil {
 			return err
@@ -91,7 +91,7 @@ type pairingState struct {
 
 // stagePairing is stageBooking for a pairing.
 func (a *asking) stagePairing(ctx context.Context, g *notice.Agreement, p pairingState) error {
-	facts := notice.Facts{Agreed: p.calledOff || p.consented && p.state == core.PairingAsked}
+	facts := notice.Circumstances{Agreed: p.calledOff || p.consented && p.state == core.PairingAsked}
 	isLate := p.state == core.PairingAsked && g.Deadline < a.now
 	if p.state == core.PairingWithdrawn && !p.calledOff {
 		_, last, err := a.clocksOf(ctx, g.ID)
@@ -107,8 +107,8 @@ func (a *asking) stagePairing(ctx context.Context, g *notice.Agreement, p pairin
 		}
 		p.state, g.Since, facts.AskedAgain = core.PairingExpired, g.Deadline, underWay || known
 	}
-	v := notice.NewsOf(p.state, facts)
-	g.Stage, g.Cause, g.ByThem = stageOf[v.Kind], v.Cause, v.Kind == notice.Confirmation
+	v := notice.VerdictOf(p.state, facts)
+	g.Stage, g.Cause, g.ByThem = stageOf[v.Kind], v.Cause, v.Kind == notice.NewsConfirmation
 	g.Ended = g.Stage == notice.Cancelled && p.reason == core.ReasonLeft && !g.Help.OneOff()
 	return nil
 }
@@ -131,14 +131,14 @@ func (a *asking) fillChanges(ctx context.Context, g *notice.Agreement) error {
 			continue
 		}
 		f, state := c.Facts, c.StateAt(a.now)
-		closed := notice.NewsChange{ID: c.ID, At: f.Deadline, Facts: notice.Facts{Agreed: f.Side == core.SideHost}}
+		closed := notice.ClosedChange{ID: c.ID, At: f.Deadline, Circumstances: notice.Circumstances{Agreed: f.Side == core.SideHost}}
 		if state != core.ChangeOpen && state != core.ChangeLapsed {
 			if err := a.fillAnswer(ctx, g, &closed, b.Trail[i].At); err != nil {
 				return err
 			}
 		}
-		closed.Verdict = notice.NewsOf(state, closed.Facts)
-		if closed.Kind == notice.Question {
+		closed.Verdict = notice.VerdictOf(state, closed.Circumstances)
+		if closed.Kind == notice.NewsQuestion {
 			g.Changes = append(g.Changes, notice.Change{
 				ID: c.ID, Dates: f.Dates, Week: f.Week, RentFrom: c.RentFrom, Asked: b.Trail[i].At, Deadline: f.Deadline,
 			})
@@ -146,12 +146,12 @@ func (a *asking) fillChanges(ctx context.Context, g *notice.Agreement) error {
 			g.Closed = append(g.Closed, closed)
 		}
 	}
-	slices.SortStableFunc(g.Closed, func(x, y notice.NewsChange) int { return int(x.At - y.At) })
+	slices.SortStableFunc(g.Closed, func(x, y notice.ClosedChange) int { return int(x.At - y.At) })
 	return nil
 }
 
 // fillAnswer finds when a change was decided, and whether the host refused it in Settle. The fold keeps neither.
-func (a *asking) fillAnswer(ctx context.Context, g *notice.Agreement, c *notice.NewsChange, proposed core.Instant) error {
+func (a *asking) fillAnswer(ctx context.Context, g *notice.Agreement, c *notice.ClosedChange, proposed core.Instant) error {
 	entries, err := a.appliedSince(ctx, g.Room, proposed)
 	if err != nil {
 		return err
@@ -182,4 +182,13 @@ func (a *asking) appliedSince(ctx context.Context, room core.ID, since core.Inst
 		return nil, err
 	}
 	return foldable(entries), nil
+}
+
+// lateCancellations returns when the hosts of some reinstated bookings were told of the cancellation that had been undone.
+func (a *asking) lateCancellations(ctx context.Context, bookings []core.ID) (map[core.ID]core.Instant, error) {
+	return collectMap[core.ID, core.Instant](ctx, a, `SELECT b.id, max(n.at)
+		FROM booking b CROSS JOIN booking old ON old.room = b.room CROSS JOIN notice n ON n.about = old.id
+		WHERE b.id IN `+myPeople+` AND b.state = {booking: confirmed} AND old.reinstated_until > 0 AND old.arrival = b.arrival
+			AND n.kind = 'cancelled' AND n.outcome IN (?2, ?3) AND n.at > b.confirmed_at AND old.ended_at <= b.asked_at
+		GROUP BY b.id`, []any{list(bookings), core.NoticeMailed, core.NoticePhoned})
 }

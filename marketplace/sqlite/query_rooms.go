@@ -12,6 +12,7 @@ import (
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/members/profile"
 	"settle.example/settle/marketplace/payment"
+	"settle.example/settle/marketplace/privacy/visibility"
 	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/rooms/giveaway"
 )
@@ -114,8 +115,8 @@ const maxReferencesRead = 5000
 // roomsWithReference returns, as JSON, the rooms that the user manages and whose sealed reference or host's details match.
 // Decrypting takes time, so a search of all rooms for plain words only opens homes whose host is not a member.
 func (a *asking) roomsWithReference(ctx context.Context, f rooms.RoomFilter) (string, error) {
-	found, contact, text := []int64{}, profile.Parse(f.Text), strings.ToLower(strings.TrimSpace(f.Text))
-	payee := payment.ParseReference(text)
+	found, contact, text := []int64{}, profile.ParseSearch(f.Text), strings.ToLower(strings.TrimSpace(f.Text))
+	payee := payment.ParsePayeeReference(text)
 	opensAll := f.Mine || !contact.IsZero() || strings.ContainsAny(text, "0123456789")
 	args := []any{core.SupplyHome, opensAll, list(a.myOrgs()), a.me.Roles.Has(core.RoleCoordinator), maxReferencesRead}
 	err := a.each(ctx, `SELECT room, ifnull(home, id), sealed, owner IS NULL AND supply = ? AS unlinked FROM room
@@ -131,7 +132,7 @@ func (a *asking) roomsWithReference(ctx context.Context, f rooms.RoomFilter) (st
 		fields, err := a.listingFields(ctx, sealed)
 		if opensAll && strings.Contains(strings.ToLower(fields[core.FieldReference]), text) ||
 			unlinked && written.Holds(written.Fold(fields[core.FieldName]), text) ||
-			payee != "" && payee == payment.Reference(home) ||
+			payee != "" && payee == payment.PayeeReference(home) ||
 			contact.Matches(fields[core.FieldPhone], fields[core.FieldEmail]) {
 			found = append(found, room)
 		}
@@ -301,7 +302,7 @@ func (a *asking) fillCap(ctx context.Context, d *rooms.RoomDetail) error {
 		return nil
 	}
 	d.CapPercent, d.NotCapped = policy.Percent, policy.Exempts(&d.Facts)
-	d.CapArea, d.CapBasis = policy.Areas[d.Facts.Area], rooms.Basis(policy, d.Facts.Area, d.Facts.Included)
+	d.CapArea, d.CapBasis = policy.Areas[d.Facts.Area], rooms.CapBasis(policy, d.Facts.Area, d.Facts.Included)
 	d.CapWeek, d.AvgWeek = policy.LimitWith(d.Facts.Area, d.Facts.Included)
 	d.Reprice = d.State != core.RoomRetired && d.Room.Reprice(a.sys, a.today)
 	text, err := a.s.text(ctx, a.querier, policy.Ref)
@@ -447,4 +448,22 @@ func (s *Store) Photo(ctx context.Context, id core.BlobID) ([]byte, error) {
 		return err
 	})
 	return bytes, err
+}
+
+// ClosedNights returns the nights in a period that the hosts of some rooms have marked as unavailable.
+func (s *Store) ClosedNights(ctx context.Context, rooms []core.ID, period core.Range) (map[core.ID][]core.Range, error) {
+	closed := map[core.ID][]core.Range{}
+	err := s.ask(ctx, func(a *asking) error {
+		return a.each(ctx, `SELECT j.key, k.starts, k.ends FROM json_each(?) j CROSS JOIN aggregate x ON x.subject = unhex(j.value)
+			CROSS JOIN block k ON k.room = x.id WHERE k.starts < ? AND k.ends > ?
+			AND (? OR (SELECT ifnull(r.host, r.owner) FROM room r WHERE r.room = k.room) = ?)`,
+			[]any{list(rooms), period.To, period.From, a.seesAll(visibility.Stays), a.me.Person}, func(scan scanner) error {
+				var i int
+				var nights core.Range
+				err := scan(&i, &nights.From, &nights.To)
+				closed[rooms[i]] = append(closed[rooms[i]], nights)
+				return err
+			})
+	})
+	return closed, err
 }

@@ -52,8 +52,8 @@ func (q *rosterQuery) complete(ctx context.Context, people []*roster.Person) err
 	return err
 }
 
-func (q *rosterQuery) wording() today.TaskrowsOverview {
-	how := today.TaskrowsOverview{Unworded: true}
+func (q *rosterQuery) wording() today.OverviewOptions {
+	how := today.OverviewOptions{Unworded: true}
 	if len(q.filter.Selected) == 1 {
 		how.Except = q.filter.Selected[0]
 	}
@@ -135,7 +135,7 @@ func (q *rosterQuery) identify(ctx context.Context, people []*roster.Person) err
 
 // providerNames names everyone's hosts, drivers and buddies in one query.
 func (q *rosterQuery) providerNames(ctx context.Context, people []*roster.Person) (map[core.ID]string, error) {
-	merges, err := helpIndex{ctx, q.asking}.Merges()
+	merges, err := storeIndex{ctx, q.asking}.Merges()
 	if err != nil || !q.filter.Private {
 		return nil, err
 	}

@@ -205,7 +205,7 @@ func (a *asking) rehousing(
 		r.Asked = least.Booking
 	default:
 		rest := &core.Booking{Dates: x.Nights, Facts: core.BookingFacts{People: r.Guests}}
-		search, _ := x.Room.AlternativeSearch(rest, a.today)
+		search, _ := bookings.AlternativeSearch(x.Room, rest, a.today)
 		hits, err := a.findRooms(ctx, search)
 		r.Rooms = bookings.RankAlternatives(x.Room, x.Booking, hits)
 		return r, err

@@ -135,7 +135,7 @@ func (a *asking) currentLetters(ctx context.Context, q letterrows.Query) (all []
 		return nil, 0, err
 	}
 	forOthers := letterrows.OpenTried(record, q.Secrets)
-	dates, err := readNote[computer.Dates](ctx, a.querier, settingDates)
+	dates, err := readNote[computer.ClockDates](ctx, a.querier, settingDates)
 	if err != nil {
 		return nil, 0, err
 	}

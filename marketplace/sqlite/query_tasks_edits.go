@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
+	"settle.example/settle/internal/written"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/privacy/visibility"
 	"settle.example/settle/marketplace/today"
 )
@@ -19,7 +19,7 @@ func (a *asking) readEdits(ctx context.Context, rows *today.Rows) (err error) {
 		LEFT JOIN text t ON t.entry = ifnull(r.text_entry, o.text_entry) AND t.field = {field: title}
 		WHERE x.whose = ? AND x.at > ? AND coalesce(a.id, r.id, o.id) IS NOT NULL ORDER BY x.record, x.place`,
 		[]any{a.me.Person, a.now - today.NewsDays*day},
-		func(e *today.Edit) []any {
+		func(e *today.ReplacedEdit) []any {
 			return []any{&e.Arrival, &e.Room, &e.Offer, &e.Title, &e.By, &e.Fields, &e.At}
 		})
 	for i := range rows.Edits {
@@ -33,7 +33,7 @@ func (a *asking) readEdits(ctx context.Context, rows *today.Rows) (err error) {
 }
 
 // lostNeeds returns the needs in the user's replaced change that the guest's record now lacks.
-func (a *asking) lostNeeds(ctx context.Context, e *today.Edit) (lost []string, _ error) {
+func (a *asking) lostNeeds(ctx context.Context, e *today.ReplacedEdit) (lost []string, _ error) {
 	if e.Arrival.IsZero() || !a.seesAll(visibility.Arrivals) {
 		return nil, nil
 	}
@@ -58,15 +58,15 @@ func (a *asking) lostNeeds(ctx context.Context, e *today.Edit) (lost []string, _
 		if err != nil {
 			return nil, err
 		}
-		lines := members.NotIn(now[core.FieldNote], mine[core.FieldNote])
+		lines := written.LinesNotIn(now[core.FieldNote], mine[core.FieldNote])
 		lost = append(lost, strings.FieldsFunc(lines, func(r rune) bool { return r == '\n' })...)
 	}
 	return lost, nil
 }
 
 // lastWritten opens the user's last change of a guest's field before it was replaced.
-func (a *asking) lastWritten(ctx context.Context, e *today.Edit, field core.Field) (map[core.Field]string, error) {
-	entries, err := helpIndex{ctx: ctx, a: a}.ShownEntries(e.Arrival)
+func (a *asking) lastWritten(ctx context.Context, e *today.ReplacedEdit, field core.Field) (map[core.Field]string, error) {
+	entries, err := storeIndex{ctx: ctx, a: a}.ShownEntries(e.Arrival)
 	if err != nil {
 		return nil, err
 	}

@@ -6,7 +6,7 @@ import (
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/imports"
 	"settle.example/settle/marketplace/today"
-	"settle.example/settle/marketplace/volunteers/named"
+	"settle.example/settle/marketplace/volunteers/match"
 )
 
 // readUnreadyRooms reads the rooms with a confirmed guest but no address or safety dates, for both sides.
@@ -59,7 +59,7 @@ func (a *asking) readAwaitedHosts(ctx context.Context, rows *today.Rows) error {
 		rows.AwaitedHelp, err = imports.AwaitedVolunteers(v)
 	}
 	if err == nil {
-		rows.Named, err = named.Waiting(v, all)
+		rows.Named, err = match.WaitingHelpers(v, all)
 	}
 	return err
 }

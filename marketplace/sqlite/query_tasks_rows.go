@@ -6,6 +6,7 @@ import (
 
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/diary"
 	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/today"
@@ -126,14 +127,14 @@ func (a *asking) listingsWithProblems(ctx context.Context, every bool) (all []to
 		limit = -1
 	}
 	for _, q := range []struct {
-		problem                         today.Problem
+		problem                         today.ListingProblem
 		ownFrom, managedFrom, condition string
 		arg                             any
 	}{
-		{today.Incomplete, byHost, "room r INDEXED BY room_pending", "r.pending = 1 AND ?4", true},
-		{today.OverCap, roomsOverCap, roomsOverCap, "c.cap = ?4", policy},
+		{today.ListingIncomplete, byHost, "room r INDEXED BY room_pending", "r.pending = 1 AND ?4", true},
+		{today.ListingOverCap, roomsOverCap, roomsOverCap, "c.cap = ?4", policy},
 		{
-			today.Unconfirmed, byHost, "room r INDEXED BY room_lapses",
+			today.ListingUnconfirmed, byHost, "room r INDEXED BY room_lapses",
 			"r.lapses <= ?4 AND r.lapses <> r.checked_until + 1", a.today + today.ReconfirmDays,
 		},
 	} {
@@ -163,7 +164,7 @@ func (a *asking) readChecks(ctx context.Context, rows *today.Rows) (err error) {
 		AND (r.host_left = 0 OR EXISTS (`+booked+` AND b.state = {booking: arrived}))
 		AND (r.host IN `+myPeople+` OR r.host IS NULL AND r.host_org IN `+myTrusts+`
 			OR r.checked_until < ?3 AND EXISTS (`+booked+` AND b.guest_org IN `+myTrusts+`))`,
-		a.withAffairs(ctx, a.today, rooms.CheckAhead), func(c *today.Check) []any {
+		a.withAffairs(ctx, a.today, rooms.SafetyCheckAhead), func(c *today.ExpiringCheck) []any {
 			return []any{&c.Room, &c.Host, &c.HostOrg, &c.Until, &c.Occupied}
 		})
 	return err
@@ -217,7 +218,12 @@ func (a *asking) readUnled(ctx context.Context, rows *today.Rows) (err error) {
 	if unled := a.affairs(ctx).Unled; len(unled) > 0 {
 		rows.Unled, err = collect(ctx, a, `SELECT org, count(*), min(at) FROM arrival
 			WHERE closed = 0 AND at >= ? AND (at > ? OR at = ?) AND org IN (SELECT value FROM json_each(?)) GROUP BY org`,
-			[]any{startOf(a.today), a.now, core.LandingOn(a.today), list(unled)}, func(u *today.Unled) []any { return []any{&u.Org, &u.Arrivals, &u.First} })
+			[]any{startOf(a.today), a.now, core.LandingOn(a.today), list(unled)}, func(u *today.UnledOrg) []any { return []any{&u.Org, &u.Arrivals, &u.First} })
 	}
+	return err
+}
+
+func (a *asking) readReminders(ctx context.Context, rows *today.Rows) (err error) {
+	rows.Reminders, err = diary.Due(trialView{ctx, a})
 	return err
 }

@@ -10,7 +10,7 @@ import (
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/notice"
-	"settle.example/settle/marketplace/query"
+	"settle.example/settle/marketplace/privacy/accesslog"
 	"settle.example/settle/marketplace/today"
 	"settle.example/settle/sync/oplog"
 )
@@ -21,7 +21,7 @@ func (a *asking) readComputer(ctx context.Context, rows *today.Rows) (err error)
 	if c.Clock, err = a.clockOff(ctx); err != nil {
 		return err
 	}
-	compared, err := readNote[query.ClockOff](ctx, a, settingClock)
+	compared, err := readNote[computer.ClockOff](ctx, a, settingClock)
 	if err != nil {
 		return err
 	}
@@ -33,7 +33,7 @@ func (a *asking) readComputer(ctx context.Context, rows *today.Rows) (err error)
 	if c.Rejoined, err = a.rejoined(ctx); err != nil {
 		return err
 	}
-	dates, err := readNote[computer.Dates](ctx, a, settingDates)
+	dates, err := readNote[computer.ClockDates](ctx, a, settingDates)
 	if err != nil {
 		return err
 	}
@@ -49,7 +49,7 @@ func (a *asking) readComputer(ctx context.Context, rows *today.Rows) (err error)
 	}
 	silent, err := readNote[[]oplog.DeviceID](ctx, a, settingSilent)
 	for _, node := range silent.What {
-		s := today.Silence{Device: core.DeviceID(node), Tried: silent.at()}
+		s := today.SilentNode{Device: core.DeviceID(node), Tried: silent.at()}
 		if s.Heard, _, err = a.lastActive(ctx, s.Device); err != nil {
 			return err
 		}
@@ -102,7 +102,7 @@ func (a *asking) readMembers(ctx context.Context, rows *today.Rows) (err error) 
 		return err
 	}
 	if len(a.sys.Removals()) > 0 {
-		if m.Callers, err = a.calls(ctx); err != nil {
+		if m.Callers, err = a.callsFromRemoved(ctx); err != nil {
 			return err
 		}
 	}
@@ -218,7 +218,7 @@ func (a *asking) readSetup(ctx context.Context, rows *today.Rows) error {
 	}
 	if a.me.Roles.Has(core.RoleLead | core.RoleCoordinator) {
 		v := trialView{ctx, a}
-		number, err := notice.Text(v, a.me.Org)
+		number, err := notice.OutOfHoursText(v, a.me.Org)
 		if err != nil {
 			return err
 		}
@@ -242,5 +242,10 @@ func (a *asking) readSetup(ctx context.Context, rows *today.Rows) error {
 		[]any{a.me.Roles.Has(core.RoleCoordinator), list(a.affairs(ctx).Orgs), a.me.Person, a.me.Device == a.self, today.HideSetting("")},
 		&s.Rooms, &s.Bookings, &s.Arrivals, &s.OwnRooms, &s.RoomToClaim, &s.OwnOffers, &hidden)
 	s.Hidden = strings.Fields(hidden)
+	return err
+}
+
+func (a *asking) readAccess(ctx context.Context, rows *today.Rows) (err error) {
+	rows.Access, err = accesslog.Alerts(trialView{ctx, a}, a.affairs(ctx).Orgs)
 	return err
 }

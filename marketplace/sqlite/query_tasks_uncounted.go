@@ -29,7 +29,7 @@ func (a *asking) readUncounted(ctx context.Context, rows *today.Rows) error {
 		return nil
 	}
 	type row struct {
-		probable.Candidate
+		probable.UncountedCandidate
 		guest core.ID
 		org   string
 		ended core.Instant
@@ -51,7 +51,7 @@ func (a *asking) readUncounted(ctx context.Context, rows *today.Rows) error {
 		if isAnswered || a.mask.hides(r.guest) {
 			continue
 		}
-		doubt, err := probable.DoubtAbout(trialView{ctx, a}, r.Candidate)
+		doubt, err := probable.DoubtAbout(trialView{ctx, a}, r.UncountedCandidate)
 		if err != nil {
 			return err
 		}

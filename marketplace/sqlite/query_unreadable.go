@@ -13,7 +13,7 @@ import (
 )
 
 // granters returns who can grant a leads' ring that this computer belongs to and lacks.
-func (a *asking) granters(ctx context.Context) (names notice.Granters, _ error) {
+func (a *asking) granters(ctx context.Context) (names notice.KeyGranters, _ error) {
 	if !a.me.Roles.Has(core.RoleLead | core.RoleCoordinator) {
 		return nil, nil
 	}
@@ -59,7 +59,7 @@ func (a *asking) grantersOf(ctx context.Context, r *core.Ring) (names []string, 
 			continue
 		}
 		if d.Person == a.me.Person {
-			names = append(names, notice.OwnComputer)
+			names = append(names, notice.OwnComputerGranter)
 			continue
 		}
 		name, err := a.person(ctx, d.Person)
@@ -81,14 +81,14 @@ func (a *asking) whyUnreadable(ctx context.Context, ref core.Ref) (notice.Unread
 	}
 	switch state, err := partState(ctx, a.querier, row); {
 	case err != nil || state == oplog.Owed:
-		return notice.NotArrived, err
+		return notice.UnreadableNotArrived, err
 	case state == oplog.PastDate:
 		return notice.UnreadableExpired, nil
 	}
 	if p, _, err := a.s.private(ctx, a.querier, row); err != nil || len(p.Sealed) == 0 {
 		return 0, err
 	}
-	return notice.NoKey, nil
+	return notice.UnreadableNoKey, nil
 }
 
 // whyNoAddress looks at the newest details that were sent, because an older address may be wrong by now.
@@ -116,20 +116,20 @@ func (a *asking) fillUnreadable(ctx context.Context, d *bookings.BookingDetail, 
 		return err
 	}
 	asLead := guest || r.Facts.Host.IsZero()
-	var granters notice.Granters
+	var granters notice.KeyGranters
 	switch {
 	case asLead:
 		if granters, err = a.granters(ctx); err != nil {
 			return err
 		}
-	case r.Facts.Host != a.me.Person && count[notice.NoKey] > 0:
-		d.UnreadableMessages = notice.ForOthers
+	case r.Facts.Host != a.me.Person && count[notice.UnreadableNoKey] > 0:
+		d.UnreadableMessages = notice.MessagesForOthers
 		return nil
 	case d.AwaitsGuest: // that explains them
-		delete(count, notice.NoKey)
+		delete(count, notice.UnreadableNoKey)
 	}
 	request, err := a.whyUnreadable(ctx, b.Began) // messages within one team are not announced
-	d.UnreadableMessages = granters.Messages(count, request == notice.NoKey)
+	d.UnreadableMessages = granters.Messages(count, request == notice.UnreadableNoKey)
 	ownRoom := r.Facts.Host == a.me.Person || host && r.Facts.Host.IsZero() && d.Address != ""
 	if err != nil || !guest || b.ConfirmedAt.IsZero() || ownRoom {
 		return err
@@ -160,11 +160,6 @@ func (a *asking) countUnreadable(ctx context.Context, booking, host core.ID) (ma
 		}
 	}
 	return count, err
-}
-
-func (x helpIndex) IsUnreadable(entry core.Ref) (bool, error) {
-	why, err := x.a.whyUnreadable(x.ctx, entry)
-	return why != 0 && why != notice.UnreadableExpired, err
 }
 
 // WhyNoAddress implements [today.Source].

@@ -308,20 +308,20 @@ func checkOffers(t *testing.T, w *markettest.World, s *sqlite.Store) {
 }
 
 func checkNights(t *testing.T, w *markettest.World, s *sqlite.Store) {
-	var stays []bookings.Stay
+	var stays []nights.Stay
 	for _, id := range w.RoomIDs() {
 		stays = append(stays, markettest.StaysOf(w.System(), w.Room(id), w.Today())...)
 	}
-	for _, f := range []nights.NightsFilter{
+	for _, f := range []nights.Filter{
 		{},
 		{By: nights.ByMonth},
 		{By: nights.ByMonth | nights.ByHostOrg | nights.ByGuestOrg | nights.ByArea | nights.ByGroup, Follow: true},
 		{By: nights.ByGuestOrg, HostOrg: "RA2", From: w.Today() - 60, To: w.Today() + 30},
 	} {
-		got, want := must[[]nights.NightsRow](t)(s.Nights(ctx, f)), markettest.GroupNights(stays, f, w.System())
+		got, want := must[[]nights.Row](t)(s.Nights(ctx, f)), markettest.GroupNights(stays, f, w.System())
 		expect.Equal(t, got, want, f)
 	}
-	all := must[[]bookings.Stay](t)(s.Stays(ctx, nights.NightsFilter{}))
+	all := must[[]nights.Stay](t)(s.Stays(ctx, nights.Filter{}))
 	theNights := 0
 	for i := range all {
 		theNights += all[i].Paid.Nights()
@@ -329,19 +329,19 @@ func checkNights(t *testing.T, w *markettest.World, s *sqlite.Store) {
 		expect.NotEqual(t, all[i].Guest, "")
 		all[i].Title, all[i].Guest = "", ""
 	}
-	want := nights.SelectStays(stays, nights.NightsFilter{}, w.System())
-	slices.SortFunc(want, func(a, b bookings.Stay) int {
+	want := nights.SelectStays(stays, nights.Filter{}, w.System())
+	slices.SortFunc(want, func(a, b nights.Stay) int {
 		return cmp.Or(cmp.Compare(first(a), first(b)), slices.Compare(a.Booking[:], b.Booking[:]))
 	})
-	if diff := gocmp.Diff(want, all, gocmp.AllowUnexported(bookings.Stay{})); diff != "" {
+	if diff := gocmp.Diff(want, all, gocmp.AllowUnexported(nights.Stay{})); diff != "" {
 		t.Errorf("behind the figures stands (- by the folds, + by the store):\n%s", diff)
 	}
-	if rows := must[[]nights.NightsRow](t)(s.Nights(ctx, nights.NightsFilter{})); len(rows) > 0 && rows[0].Nights != theNights {
+	if rows := must[[]nights.Row](t)(s.Nights(ctx, nights.Filter{})); len(rows) > 0 && rows[0].Nights != theNights {
 		t.Errorf("behind %d nights stand stays with %d", rows[0].Nights, theNights)
 	}
 }
 
-func first(s bookings.Stay) core.Date {
+func first(s nights.Stay) core.Date {
 	if s.Paid.Nights() > 0 {
 		return s.Paid.From
 	}
@@ -366,7 +366,7 @@ func TestSearchFindsWhatMayBeAskedFor(t *testing.T) {
 			w.Advance(50 * 24 * time.Hour)
 		}
 		dates := w.Stay(random.IntN(90), 1+random.IntN(60))
-		search := core.RoomSearch{Dates: dates, Near: i%2 == 0, Lat: 51.2 + random.Float64()/5, Lon: -0.8 + random.Float64()/2, Limit: 500}
+		search := bookings.RoomSearch{Dates: dates, Near: i%2 == 0, Lat: 51.2 + random.Float64()/5, Lon: -0.8 + random.Float64()/2, Limit: 500}
 		hits := must[[]bookings.RoomHit](t)(s.FindRooms(ctx, search))
 		there := map[core.ID]bool{}
 		for n, h := range hits {
@@ -415,22 +415,22 @@ func TestSearchFindsWhatMayBeAskedFor(t *testing.T) {
 func TestSearchFilters(t *testing.T) {
 	w, s := past(t, markettest.HistoryOptions{Seed: 4, Rooms: 30, Days: 20})
 	dates := w.Stay(60, 28)
-	all := must[[]bookings.RoomHit](t)(s.FindRooms(ctx, core.RoomSearch{Dates: dates, Near: true, Lat: 51.3, Lon: -0.4}))
+	all := must[[]bookings.RoomHit](t)(s.FindRooms(ctx, bookings.RoomSearch{Dates: dates, Near: true, Lat: 51.3, Lon: -0.4}))
 	if len(all) < 10 {
 		t.Fatalf("only %d rooms to choose from", len(all))
 	}
 	for name, c := range map[string]struct {
-		search core.RoomSearch
+		search bookings.RoomSearch
 		keep   func(bookings.RoomHit) bool
 	}{
-		"features":     {core.RoomSearch{Features: core.Wifi | core.Garden}, func(h bookings.RoomHit) bool { return h.Features.Has(core.Wifi | core.Garden) }},
-		"rent":         {core.RoomSearch{MaxWeek: 10000}, func(h bookings.RoomHit) bool { return h.Week <= 10000 }},
-		"distance":     {core.RoomSearch{WithinKM: 12}, func(h bookings.RoomHit) bool { return h.DistanceKM <= 12 }},
-		"bathroom":     {core.RoomSearch{Bathroom: core.BathroomPrivate}, func(h bookings.RoomHit) bool { return h.Bathroom == core.BathroomPrivate }},
-		"organisation": {core.RoomSearch{HostOrg: "RXX"}, func(h bookings.RoomHit) bool { return h.HostOrg == "RXX" }},
-		"supply":       {core.RoomSearch{Supply: []core.Supply{core.SupplyHome}}, func(bookings.RoomHit) bool { return true }},
-		"other supply": {core.RoomSearch{Supply: []core.Supply{core.SupplyTrust, core.SupplyUniversity}}, func(bookings.RoomHit) bool { return false }},
-		"two guests":   {core.RoomSearch{Guests: 2}, func(bookings.RoomHit) bool { return false }},
+		"features":     {bookings.RoomSearch{Features: core.Wifi | core.Garden}, func(h bookings.RoomHit) bool { return h.Features.Has(core.Wifi | core.Garden) }},
+		"rent":         {bookings.RoomSearch{MaxWeek: 10000}, func(h bookings.RoomHit) bool { return h.Week <= 10000 }},
+		"distance":     {bookings.RoomSearch{WithinKM: 12}, func(h bookings.RoomHit) bool { return h.DistanceKM <= 12 }},
+		"bathroom":     {bookings.RoomSearch{Bathroom: core.BathroomPrivate}, func(h bookings.RoomHit) bool { return h.Bathroom == core.BathroomPrivate }},
+		"organisation": {bookings.RoomSearch{HostOrg: "RXX"}, func(h bookings.RoomHit) bool { return h.HostOrg == "RXX" }},
+		"supply":       {bookings.RoomSearch{Supply: []core.Supply{core.SupplyHome}}, func(bookings.RoomHit) bool { return true }},
+		"other supply": {bookings.RoomSearch{Supply: []core.Supply{core.SupplyTrust, core.SupplyUniversity}}, func(bookings.RoomHit) bool { return false }},
+		"two guests":   {bookings.RoomSearch{Guests: 2}, func(bookings.RoomHit) bool { return false }},
 	} {
 		t.Run(name, func(t *testing.T) {
 			c.search.Dates, c.search.Near, c.search.Lat, c.search.Lon = dates, true, 51.3, -0.4
@@ -445,7 +445,7 @@ func TestSearchFilters(t *testing.T) {
 
 func TestSearchRefusesNonsense(t *testing.T) {
 	s, _ := found(t)
-	for name, search := range map[string]core.RoomSearch{
+	for name, search := range map[string]bookings.RoomSearch{
 		"backwards": {Dates: core.Range{From: date(2027, 1, 4), To: date(2026, 12, 7)}},
 		"for ever":  {Dates: core.Range{From: date(2027, 1, 4), To: date(2037, 1, 4)}},
 		"nowhere":   {Near: true, Lat: 151},

@@ -66,7 +66,7 @@ func TestOnlyTheTwoSidesReadAPrivateReason(t *testing.T) {
 			}
 			expect.Equal(t, h.whyEnded(h.other), c.plain)
 			expect.Lacks(t, h.pages(h.other), c.words)
-			hits := sure(h.other.FindRooms(t.Context(), core.RoomSearch{}))
+			hits := sure(h.other.FindRooms(t.Context(), bookings.RoomSearch{}))
 			expect.Equal(t, hits[0].HostAway, c.plain == core.ReasonHostUnavailable, "another trust avoids the host")
 		})
 	}

@@ -59,7 +59,7 @@ func TestMergingHostsDoesNotDeductADebt(t *testing.T) {
 	c.send(c.month(c.today()))
 	c.payFile(c.month(c.today()), false)
 	do(t, c.store, merge.Merge{Keep: c.hosts[1], Duplicate: c.hosts[0]})
-	expect.Equal(t, c.month(c.today()).Balances().Total().ToRecover, c.bank[payment.Reference(c.hosts[0])])
+	expect.Equal(t, c.month(c.today()).Balances().Total().ToRecover, c.bank[payment.PayeeReference(c.hosts[0])])
 }
 
 func TestAnUnpaidHostIsNotAskedForMoneyBack(t *testing.T) {
@@ -71,7 +71,7 @@ func TestAnUnpaidHostIsNotAskedForMoneyBack(t *testing.T) {
 	for _, stay := range c.stays[:2] {
 		do(t, c.store, payment.Set{Booking: stay.id, Terms: core.PaymentTerms{Payer: core.PayerGuest}})
 	}
-	expect.Equal(t, c.read(c.month(c.today()), "To recover")[payment.Reference(c.hosts[0])], 0)
+	expect.Equal(t, c.read(c.month(c.today()), "To recover")[payment.PayeeReference(c.hosts[0])], 0)
 	c.sendAsVersion7()
 	for _, day := range []core.Date{c.began, c.today()} {
 		file := rentFile(t, sure(c.month(day).Copy()))
@@ -180,7 +180,7 @@ func (c *clerk) send(month *payment.Month) {
 
 // lowers reports whether a list's new rows lower any rent that another list has still to pay to a host.
 func lowers(list payment.List, other *payment.Month, host string) bool {
-	return slices.ContainsFunc(sure(other.Copy()).Stays(), func(s payment.RentpaidStay) bool {
+	return slices.ContainsFunc(sure(other.Copy()).Stays(), func(s payment.StayBalance) bool {
 		var change core.Pence
 		for _, r := range list.Rows[len(list.Rows)-list.New:] {
 			if r.Booking == s.Booking && startOfMonth(r.From) == s.Month {
@@ -193,7 +193,7 @@ func lowers(list payment.List, other *payment.Month, host string) bool {
 
 func (c *clerk) checkAgainstOtherLists(month *payment.Month) {
 	toPay, debts := c.read(month, "To pay"), c.read(month, "To recover")
-	for _, other := range month.Months.Where(func(each payment.RentpaidMonth) bool { return each.First != month.Days.From }) {
+	for _, other := range month.Months.Where(func(each payment.MonthProgress) bool { return each.First != month.Days.From }) {
 		for _, b := range other.Balances {
 			host := b.Reference()
 			heldHere := slices.ContainsFunc(month.Progress().Missed(), func(own payment.Balance) bool { return own.Payee == b.Payee })
@@ -287,7 +287,7 @@ func (c *clerk) payFile(month *payment.Month, holdOne bool) {
 
 // bounce returns a payment. The lead replaces any file that is waiting, because its figure is then out of date.
 func (c *clerk) bounce() {
-	month, host := c.anyMonth(), payment.Reference(c.anyHost())
+	month, host := c.anyMonth(), payment.PayeeReference(c.anyHost())
 	first := month.Days.From
 	if c.latest[first][host] == 0 || c.invoiced[hostMonth{host, first}] {
 		return
@@ -378,7 +378,7 @@ func (c *clerk) finish() {
 	extra := maps.Clone(c.bank)
 	for _, s := range c.stays {
 		if !s.guestPays {
-			extra[payment.Reference(s.host)] -= nightly * core.Pence(s.nights.Nights())
+			extra[payment.PayeeReference(s.host)] -= nightly * core.Pence(s.nights.Nights())
 		}
 	}
 	for host, pence := range extra {
@@ -388,7 +388,7 @@ func (c *clerk) finish() {
 
 func (c *clerk) checkStatements(other *clerk) {
 	for _, id := range c.hosts {
-		host := payment.Reference(id)
+		host := payment.PayeeReference(id)
 		expect.Equal(c.t, sure(c.store.HostRent(c.t.Context(), id)).Total(payment.Paid), c.bank[host]+other.bank[host])
 	}
 }

@@ -113,8 +113,8 @@ func TestHomeCountsUnrecordedStaysSeparately(t *testing.T) {
 		return []int{h.Staying, h.UnrecordedGuests, h.NightsMonth, h.UnrecordedNights}
 	}
 	expect.Equal(t, counts(), []int{0, 1, 0, 3})
-	expect.Equal(t, sure(k.coordinator.UnrecordedNights(t.Context(), nights.NightsFilter{})).ByTrust, map[string]int{"RXX": 3})
-	expect.Equal(t, len(sure(k.newHost.UnrecordedNights(t.Context(), nights.NightsFilter{})).ByTrust), 0)
+	expect.Equal(t, sure(k.coordinator.UnrecordedNights(t.Context(), nights.Filter{})).ByTrust, map[string]int{"RXX": 3})
+	expect.Equal(t, len(sure(k.newHost.UnrecordedNights(t.Context(), nights.Filter{})).ByTrust), 0)
 	k.do(k.lead, bookings.MarkArrived{Booking: k.own, On: k.dates.From})
 	expect.Equal(t, counts(), []int{1, 0, 3, 0})
 }

@@ -104,7 +104,7 @@ func hasRoom(hits []bookings.RoomHit, room core.ID) bool {
 // compareRoutes asks every route about every room for one guest, and returns all that was found.
 func (s *randomScheme) compareRoutes(market *cohort.Market, p cohort.Person) (seen rooms.Findings) {
 	t, ctx, guests := s.t, s.t.Context(), []core.ID{p.Arrival}
-	search := core.RoomSearch{Dates: p.Stay, For: guests, Guests: 1}
+	search := bookings.RoomSearch{Dates: p.Stay, For: guests, Guests: 1}
 	listed := sure(s.lead.FindRooms(ctx, search))
 	search.Suggest = true
 	suggested := sure(s.lead.FindRooms(ctx, search))
@@ -112,12 +112,12 @@ func (s *randomScheme) compareRoutes(market *cohort.Market, p cohort.Person) (se
 	expect.Equal(t, sure(s.lead.FindRooms(ctx, search)), suggested[:min(1, len(suggested))], "the limit comes last")
 	for i, id := range s.rooms {
 		page := sure(s.lead.RoomDetail(ctx, id))
-		found := bookings.RoomDetailPlacement(&page, p.Stay, market.Now, &p.ArrivalRow).Check(rooms.All &^ rooms.Listing)
+		found := bookings.PlacementIn(&page, p.Stay, market.Now, &p.ArrivalRow).Check(rooms.AllFindings &^ rooms.ListingFindings)
 		alone := *market
 		alone.People = []cohort.Person{p}
 		alone.Rooms = slices.DeleteFunc(slices.Clone(market.Rooms), func(r cohort.Room) bool { return r.ID != id })
 		whole, _, _ := alone.Propose(ctx, cohort.Choice{Arrivals: guests}, nil).Counts()
-		can, should := !found.Has(rooms.Refuse), !found.Has(rooms.Refuse|rooms.NeverSuggest)
+		can, should := !found.Has(rooms.LevelRefuse), !found.Has(rooms.LevelRefuse|rooms.LevelNeverSuggest)
 		expect.Equal(t, map[string]bool{
 			"search": hasRoom(listed, id), "suggestion": hasRoom(suggested, id), "proposal": whole == 1,
 			"request": s.allows(bookings.RequestBooking{Room: id, Arrivals: guests, Dates: p.Stay}),
@@ -141,7 +141,7 @@ func TestEveryRouteAgreesWhichRoomsWillDo(t *testing.T) {
 		}
 	}
 	const drawn = rooms.Stopped | rooms.TooShort | rooms.TooLong | rooms.TooSoon | rooms.Taken | rooms.NoGap | rooms.HomeFull | rooms.Avoided |
-		rooms.TurnedDown | rooms.JustDeclined | rooms.HostAway | rooms.Mismatch | rooms.AskedByOthers | rooms.AskKitchen
+		rooms.TurnedDown | rooms.JustDeclined | rooms.HostAway | rooms.MismatchFindings | rooms.AskedByOthers | rooms.AskKitchen
 	expect.Equal(t, drawn&^seen, 0, "findings that never came up")
 }
 
@@ -151,7 +151,7 @@ func TestOnlyReadersOfAnIncidentAreWarnedOfItsHost(t *testing.T) {
 	do(t, h.coordinator, safety.ResumePlacements{Subject: h.room, Note: "Investigated."})
 	h.share()
 	for s, knows := range map[*sqlite.Store]bool{h.lead: true, h.other: false, h.host: false} {
-		hits := sure(s.FindRooms(t.Context(), core.RoomSearch{For: []core.ID{h.guest}}))
+		hits := sure(s.FindRooms(t.Context(), bookings.RoomSearch{For: []core.ID{h.guest}}))
 		expect.Equal(t, hits[0].Findings.Has(rooms.Avoided), knows)
 		expect.Equal(t, len(sure(s.RoomDetail(t.Context(), h.room)).Avoided) > 0, knows)
 	}

@@ -148,7 +148,7 @@ func (s *slipStory) detail() *bookings.BookingDetail {
 func (s *slipStory) correct(c bookings.CorrectBooking) {
 	s.t.Helper()
 	c.Booking, c.Agreed = s.booking, c.Agreed || s.luck.IntN(2) == 0
-	preview, err := phonecall.Load(s.t.Context(), s.lead, c, sure(payment.Read(s.t.Context(), s.lead, s.detail())))
+	preview, err := phonecall.PreviewCorrection(s.t.Context(), s.lead, c, sure(payment.ReadStay(s.t.Context(), s.lead, s.detail())))
 	expect.NoError(s.t, err, c)
 	s.do(s.lead, c)
 	if next := s.detail().Fold.Corrected.ReinstatedAs; !next.IsZero() {
@@ -157,7 +157,7 @@ func (s *slipStory) correct(c bookings.CorrectBooking) {
 	} else if preview.Waits {
 		s.do(s.host, bookings.AnswerChange{Booking: s.booking, Agree: true})
 	}
-	nights, rent := bookings.Counted(&s.detail().Fold, core.InstantOf(s.clock.now))
+	nights, rent := nights.Counted(&s.detail().Fold, core.InstantOf(s.clock.now))
 	expect.Equal(s.t, []any{preview.After.Nights, preview.After.Rent}, []any{nights.Nights(), rent}, c)
 }
 
@@ -310,9 +310,9 @@ func (s *slipStory) look() {
 	ctx := s.t.Context()
 	for _, store := range []*sqlite.Store{s.lead, s.host} {
 		d, room := sure(store.BookingDetail(ctx, s.booking)), sure(store.RoomDetail(ctx, s.room))
-		pay := sure(payment.Read(ctx, store, &d))
+		pay := sure(payment.ReadStay(ctx, store, &d))
 		nights, rent := nights.SleptBy(&d.Fold, s.today())
-		s.seen = append(s.seen, nights, rent, pay.Summary(), report.AgreementWith(&d, &room, pay.ForAgreement(), "Trial", s.clock.now))
+		s.seen = append(s.seen, nights, rent, pay.Summary(), report.Agreement(&d, &room, pay.ForAgreement(), "Trial", s.clock.now))
 		if plan := sure(store.Plan(ctx, s.booking)); d.State.Open() { // hosts get no numbers afterwards
 			s.seen = append(s.seen, plan.LeadName, plan.LeadPhone.Text)
 			for _, guest := range plan.Guests {
@@ -322,7 +322,7 @@ func (s *slipStory) look() {
 	}
 	var theNights int
 	var saving core.Pence
-	for _, stay := range sure(s.lead.Stays(ctx, nights.NightsFilter{})) {
+	for _, stay := range sure(s.lead.Stays(ctx, nights.Filter{})) {
 		theNights, saving = theNights+stay.Paid.Nights(), saving+stay.Saving()
 	}
 	s.seen = append(s.seen, theNights, saving)

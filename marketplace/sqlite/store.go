@@ -7,16 +7,12 @@ import (
 	"errors"
 	"path/filepath"
 	"regexp"
-	"strings"
 	"sync"
 	"sync/atomic"
 	"time"
 
 	"settle.example/settle/internal/disk"
-	"settle.example/settle/marketplace/command"
-	"settle.example/settle/marketplace/computer"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/sqlite/db"
 	"settle.example/settle/sync/identity"
 	"settle.example/settle/sync/oplog"
@@ -93,7 +89,7 @@ type Store struct {
 	owedAfter   atomic.Int64          // the cursor of Owed
 	stalled     atomic.Pointer[error] // see stalledBy
 	watch       watch
-	disk        theDisk
+	disk        diskState
 }
 
 // Device is this device's id; zero where it has no key for the system.
@@ -129,7 +125,7 @@ func (s *Store) committed(t *tx) {
 		s.cache.put(t.system)
 	}
 	if t.erased {
-		disk.Clear(s.dir)
+		disk.ClearOutbox(s.dir)
 	}
 	if t.truncate {
 		s.fields.clear()
@@ -141,42 +137,6 @@ func (s *Store) committed(t *tx) {
 	if t.meta.revision != t.metaBefore.revision {
 		s.watch.notify(t.meta.revision, changeOf(t.changed))
 	}
-}
-
-// Setting returns a preference of this installation; empty where none was set. Preferences are never replicated.
-func (s *Store) Setting(ctx context.Context, key string) (value string, err error) {
-	err = s.readers.look(ctx, func(q querier) error {
-		_, err := one(ctx, q, `SELECT value FROM setting WHERE key = ?`, []any{key}, &value)
-		return err
-	})
-	return value, err
-}
-
-// SetSetting stores a preference. An empty value deletes it.
-func (s *Store) SetSetting(ctx context.Context, key, value string) error {
-	const maxValue = 64 << 10
-	if key == "" || len(key) > 100 || len(value) > maxValue {
-		return core.Errorf(core.Invalid, "A setting’s name can have up to 100 characters, and its value can "+
-			"have up to %d characters.", maxValue)
-	}
-	err := s.writeLazy(ctx, func(t *tx) error {
-		if key == command.SettingLeadPhone {
-			if err := t.noteLeadPhone(ctx, value); err != nil {
-				return err
-			}
-		}
-		if value == "" {
-			return t.exec(ctx, `DELETE FROM setting WHERE key = ?`, key)
-		}
-		return t.set(ctx, key, value)
-	})
-	if err != nil {
-		return err
-	}
-	if strings.HasPrefix(key, computer.SettingFolder) { // Home has tasks about these
-		s.watch.notifyLocal(core.Change{Kinds: []core.AggregateKind{core.AggregateSystem}})
-	}
-	return s.Flush(ctx) // waits for the disk without blocking other writers
 }
 
 // Identity returns the system's id and this device's key. The key is nil if the store is read-only.
@@ -206,28 +166,6 @@ func (s *Store) FormerKeys() (keys []identity.Key) {
 		}
 	}
 	return keys
-}
-
-// Nodes returns the addresses that always-on devices have announced, each device's preferred one first. At is the time
-// of the announcement. Erased or missing announcements are skipped.
-func (s *Store) Nodes(ctx context.Context) ([]Address, error) {
-	var all []Address
-	err := s.askEvenIfRemoved(ctx, func(a *asking) error {
-		for _, n := range a.sys.Nodes() {
-			text, err := s.text(ctx, a.querier, n.Placed)
-			if err != nil {
-				return err
-			}
-			said := strings.Fields(text[core.FieldAddress])
-			for _, at := range said[:min(len(said), members.MaxNodeAddresses)] {
-				if len(at) <= maxAddress {
-					all = append(all, Address{Device: oplog.DeviceID(n.Device), Address: at, AlwaysOn: true, At: n.At.Time()})
-				}
-			}
-		}
-		return nil
-	})
-	return all, err
 }
 
 // settingMachine is where the file remembers which machine it was last opened on.
@@ -269,70 +207,6 @@ func (t *tx) rememberMachine(ctx context.Context) error {
 		return nil
 	}
 	return t.set(ctx, settingMachine, t.s.machine)
-}
-
-// set keeps a setting of this installation.
-func (t *tx) set(ctx context.Context, key, value string) error {
-	return t.exec(ctx, `INSERT INTO setting (key, value) VALUES (?, ?) ON CONFLICT (key) DO UPDATE SET value = excluded.value`, key, value)
-}
-
-// Address is where a device was reached.
-type Address struct {
-	Device   oplog.DeviceID // zero if unknown
-	Address  string         // host:port; empty if unknown
-	AlwaysOn bool           // as the device claims
-	At       time.Time      // when it was last seen; zero for never
-}
-
-// Limits for stored addresses.
-const (
-	maxAddress   = 255 // bytes
-	maxAddresses = 4096
-)
-
-// Addresses returns where devices were reached, the latest first.
-func (s *Store) Addresses(ctx context.Context) ([]Address, error) {
-	var all []Address
-	err := s.readers.look(ctx, func(q querier) error {
-		return q.each(ctx, `SELECT device, address, always_on, at FROM address ORDER BY at DESC, device, address`, nil, func(scan scanner) error {
-			var a Address
-			var at int64
-			err := scan(&a.Device, &a.Address, &a.AlwaysOn, &at)
-			if at != 0 {
-				a.At = time.Unix(at, 0).UTC()
-			}
-			all = append(all, a)
-			return err
-		})
-	})
-	return all, err
-}
-
-// SaveAddresses replaces the stored addresses. It fails with Invalid if one is too long or there are too many.
-func (s *Store) SaveAddresses(ctx context.Context, all []Address) error {
-	if len(all) > maxAddresses {
-		return core.Errorf(core.Invalid, "You can save up to %d addresses for other computers.", maxAddresses)
-	}
-	return s.write(ctx, func(t *tx) error {
-		if err := t.exec(ctx, `DELETE FROM address`); err != nil {
-			return err
-		}
-		for _, a := range all {
-			if len(a.Address) > maxAddress {
-				return core.Errorf(core.Invalid, "Enter the address as a computer name and a port, like "+
-					"node.trust.example:7946.")
-			}
-			at := int64(0)
-			if !a.At.IsZero() {
-				at = a.At.Unix()
-			}
-			if err := t.exec(ctx, `INSERT INTO address (device, address, always_on, at) VALUES (?, ?, ?, ?) ON CONFLICT (device, address) DO UPDATE
-				SET always_on = excluded.always_on, at = max(at, excluded.at)`, a.Device, a.Address, a.AlwaysOn, at); err != nil {
-				return err
-			}
-		}
-		return nil
-	})
 }
 
 var lockName = regexp.MustCompile(`^[a-z][a-z-]{0,30}$`)

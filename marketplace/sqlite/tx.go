@@ -31,10 +31,10 @@ type tx struct {
 
 	sysBefore *core.System // at the start of the transaction
 
-	dates       computer.Dates // as of now
-	datesBefore computer.Dates // by which the private parts have been expired
-	redating    bool           // future-dated entries are reissued with the present time
-	owedParts   int            // of the entries added
+	dates       computer.ClockDates // as of now
+	datesBefore computer.ClockDates // by which the private parts have been expired
+	redating    bool                // future-dated entries are reissued with the present time
+	owedParts   int                 // of the entries added
 
 	meta           meta
 	metaBefore     meta    // at the start of the transaction
@@ -333,8 +333,8 @@ func (t *tx) nextRowID(ctx context.Context, last string) (int64, error) {
 	return n + 1, nil
 }
 
-// theDisk remembers whether the last write failed because of the disk.
-type theDisk struct {
+// diskState remembers whether the last write failed because of the disk.
+type diskState struct {
 	refused atomic.Pointer[core.Error]
 }
 
@@ -351,7 +351,7 @@ func (s *Store) Refused() error {
 
 // record records the result of a transaction. It ignores one that changed nothing or that another process blocked,
 // because those say nothing about the disk.
-func (d *theDisk) record(err error, wrote bool) {
+func (d *diskState) record(err error, wrote bool) {
 	if err == nil {
 		if wrote {
 			d.refused.Store(nil)
@@ -364,7 +364,7 @@ func (d *theDisk) record(err error, wrote bool) {
 }
 
 // rows returns how many rows the connection has changed. It runs the query only after a failed write.
-func (d *theDisk) rows(ctx context.Context, t *tx) int64 {
+func (d *diskState) rows(ctx context.Context, t *tx) int64 {
 	var n int64
 	if d.refused.Load() != nil {
 		if _, err := one(ctx, t, `SELECT total_changes()`, nil, &n); err != nil {

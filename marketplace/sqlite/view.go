@@ -7,7 +7,6 @@ import (
 	"slices"
 	"time"
 
-	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/rooms"
 )
@@ -242,13 +241,6 @@ func bookedElsewhere(ctx context.Context, q querier, now core.Instant, arrival c
 	return id, err
 }
 
-// BedsOf implements caution.Index. Commands also ask it, to find the stay that a booking continues.
-func (x helpIndex) BedsOf(guest core.ID) (all []command.PlannedBed, _ error) {
-	query := "SELECT 0, " + plannedBedColumns + " FROM booking_person p " + plannedBedJoins + " WHERE p.arrival = ? ORDER BY b.id"
-	err := eachPlannedBed(x.ctx, x.a, query, []any{guest}, func(_ int, bed command.PlannedBed) { all = append(all, bed) })
-	return all, err
-}
-
 // roomOfBooking returns the room that a booking belongs to; zero when it is not here.
 func roomOfBooking(ctx context.Context, q querier, booking core.ID) (core.ID, error) {
 	var id core.ID
@@ -275,83 +267,3 @@ func imported(ctx context.Context, q querier, key [16]byte) (core.ID, error) {
 
 // bookingStateAt is a booking's state as Booking.StateAt has it, with the time as its argument.
 const bookingStateAt = "iif(b.deadline > 0 AND b.deadline < ?, {booking: expired}, b.state)"
-
-// trialView lets a query decide commands as a dry run, to find out which ones it can offer.
-type trialView struct {
-	ctx context.Context // of the query
-	a   *asking
-}
-
-func (v trialView) Now() time.Time       { return v.a.now.Time() }
-func (v trialView) Actor() core.Actor    { return v.a.me }
-func (v trialView) System() *core.System { return v.a.sys }
-
-func (v trialView) Home(id core.ID) (*core.Home, error) {
-	f, err := v.a.fold(v.ctx, id, core.AggregateHome)
-	return found(f.home, err, "home")
-}
-
-func (v trialView) Room(id core.ID) (*core.Room, error) {
-	f, err := v.a.fold(v.ctx, id, core.AggregateRoom)
-	return found(f.room, err, "room")
-}
-
-func (v trialView) Arrival(id core.ID) (*core.Arrival, error) {
-	if arrival := v.a.folded[id]; arrival != nil {
-		return arrival, nil
-	}
-	if arrival := v.a.plans.guests[id]; arrival != nil {
-		return arrival, nil
-	}
-	f, err := v.a.fold(v.ctx, id, core.AggregateArrival)
-	if v.a.plans.guests != nil {
-		v.a.plans.guests[id] = f.arrival
-	}
-	return found(f.arrival, err, "arrival")
-}
-
-func (v trialView) Offer(id core.ID) (*core.Offer, error) {
-	f, err := v.a.fold(v.ctx, id, core.AggregateOffer)
-	return found(f.offer, err, "offer")
-}
-
-func (v trialView) RoomOfBooking(booking core.ID) (*core.Room, error) {
-	id, err := roomOfBooking(v.ctx, v.a, booking)
-	if err != nil {
-		return nil, err
-	}
-	return v.Room(id)
-}
-
-func (v trialView) OfferOfPairing(pairing core.ID) (*core.Offer, error) {
-	id, err := offerOfPairing(v.ctx, v.a, pairing)
-	if err != nil {
-		return nil, err
-	}
-	return v.Offer(id)
-}
-
-func (v trialView) LodgersIn(home core.ID, dates core.Range, except core.ID) (int, error) {
-	return lodgersIn(v.ctx, v.a, home, dates, except)
-}
-
-func (v trialView) BookedElsewhere(arrival core.ID, dates core.Range, except core.ID) (core.ID, error) {
-	return bookedElsewhere(v.ctx, v.a, v.a.now, arrival, dates, except)
-}
-
-func (v trialView) Imported(key [16]byte) (core.ID, error) { return imported(v.ctx, v.a, key) }
-
-func (v trialView) Opened(ref core.Ref) (map[core.Field]string, error) {
-	return v.a.s.opened(v.ctx, v.a.querier, ref)
-}
-
-func (v trialView) Text(ref core.Ref) (map[core.Field]string, error) {
-	return v.a.s.text(v.ctx, v.a.querier, ref)
-}
-
-// No command that a query offers depends on the state of the logs.
-
-func (trialView) Next(int) core.Ref         { return core.Ref{} }
-func (trialView) Head(core.DeviceID) uint64 { return 0 }
-func (trialView) Complete(core.Ref) bool    { return true }
-func (trialView) Lost([]core.ID) []core.ID  { return nil }

@@ -85,7 +85,7 @@ func (w *scheme) queries(t *testing.T) map[string][][]any {
 		"CountRooms":      {{rooms.RoomFilter{}}},
 		"Directory":       {{"RA2"}},
 		"DueEmails":       {{core.Instant(0)}},
-		"FindRooms":       {{core.RoomSearch{}}},
+		"FindRooms":       {{bookings.RoomSearch{}}},
 		"OutdatedPickups": {{}},
 		"Gaps":            {{arrivals.GapFilter{}}},
 		"HelpPairings":    {{false}},
@@ -98,9 +98,9 @@ func (w *scheme) queries(t *testing.T) map[string][][]any {
 		"KeptBy":          {{hosts}},
 		"KeptRooms":       {{hosts}},
 		"FixBlocks":       {{8}},
-		"Caveats":         {{nights.NightsFilter{}}},
+		"Caveats":         {{nights.Filter{}}},
 
-		"UnrecordedNights": {{nights.NightsFilter{}}},
+		"UnrecordedNights": {{nights.Filter{}}},
 		"BookedUnchecked":  {{core.Range{From: core.MinDate, To: core.MaxDate}}},
 
 		"Arrived": {
@@ -110,7 +110,7 @@ func (w *scheme) queries(t *testing.T) map[string][][]any {
 			{support.Filter{Landed: core.Range{To: core.MaxDate}, Detail: support.Registration}},
 		},
 
-		"Nights":         {{nights.NightsFilter{}}},
+		"Nights":         {{nights.Filter{}}},
 		"Notices":        {{core.ID{}}, {w.booking}},
 		"OfferDetail":    {{w.offer}},
 		"Offers":         {{volunteers.OfferFilter{}}},
@@ -126,12 +126,12 @@ func (w *scheme) queries(t *testing.T) map[string][][]any {
 		"Photo":        {{core.BlobID{}}},
 		"Referenced":   {{w.booking.String()[:10]}},
 		"Requests":     {{[]core.ID{w.booking}}},
-		"RoomChoice":   {{core.RoomSearch{Dates: year}}},
+		"RoomChoice":   {{bookings.RoomSearch{Dates: year}}},
 		"RoomDetail":   {{w.room}, {w.draft}, {w.paused}},
 		"Rooms":        {{rooms.RoomFilter{}}, {rooms.RoomFilter{Text: "Attic"}}},
 		"Starters":     {{[]core.ID{w.arrival}}},
 		"ArrivalLeads": {{""}},
-		"Stays":        {{nights.NightsFilter{}}},
+		"Stays":        {{nights.Filter{}}},
 		"Steps":        {{"RA2"}},
 		"Thread":       {{w.booking}},
 		"Untold":       {{w.arrival}},
@@ -229,7 +229,7 @@ func TestEveryRoleAgainstEveryQuery(t *testing.T) {
 		expect.Equal(t, count(stranger.CountBookings(t.Context(), bookings.BookingFilter{})), 0)
 		expect.Equal(t, count(stranger.CountRooms(t.Context(), rooms.RoomFilter{})), 1)
 		for _, first := range []core.Date{w.today + 40, w.today + 102} { // booked, and blocked
-			search := core.RoomSearch{Dates: core.Range{From: first, To: first + 14}}
+			search := bookings.RoomSearch{Dates: core.Range{From: first, To: first + 14}}
 			expect.Len(t, must[[]bookings.RoomHit](t)(stranger.FindRooms(t.Context(), search)), 1)
 			expect.Len(t, must[[]bookings.RoomHit](t)(lead.FindRooms(t.Context(), search)), 0)
 		}

@@ -237,7 +237,7 @@ func (w *week) checkWhoHasABed(desk *leadDesk, g *weekGuest) {
 func (w *week) checkSearch(desk *leadDesk, g *weekGuest, nights core.Range) {
 	ctx, guests := w.t.Context(), []core.ID{g.ID}
 	var found []core.ID
-	for _, hit := range sure(desk.lead.store.FindRooms(ctx, core.RoomSearch{Dates: nights, For: guests, Suggest: true})) {
+	for _, hit := range sure(desk.lead.store.FindRooms(ctx, bookings.RoomSearch{Dates: nights, For: guests, Suggest: true})) {
 		found = append(found, hit.Room)
 	}
 	w.checkSuggested("a search", guests, nights, found...)

@@ -17,7 +17,6 @@ import (
 	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/volunteers"
 	"settle.example/settle/marketplace/volunteers/match"
-	"settle.example/settle/marketplace/volunteers/named"
 	"settle.example/settle/marketplace/volunteers/waiting"
 )
 
@@ -36,8 +35,8 @@ var guestDraws = []commandDraw{
 		phone := s.phone()
 		return arrivals.EditPersonal{Arrival: s.aGuest().ID, Edit: func(p *core.Personal) { p.Phone = phone }}
 	}).repeated(3),
-	draw(func(s *scene) named.Note {
-		return named.Note{Guest: s.aGuest().ID, Kind: anyOf(s.week, arrivals.NamedKinds...), Name: s.unique("Helper%d"), Phone: s.phone()}
+	draw(func(s *scene) match.NoteHelper {
+		return match.NoteHelper{Guest: s.aGuest().ID, Kind: anyOf(s.week, arrivals.NamedKinds...), Name: s.unique("Helper%d"), Phone: s.phone()}
 	}),
 	draw(func(s *scene) arrivals.CloseArrival {
 		g, open := s.aGuest(), &arrivals.Agreed{}
@@ -203,8 +202,8 @@ var stayDraws = []commandDraw{
 		b := s.stayIn(core.StateConfirmed, core.StateArrived)
 		return bookings.AddGuest{Booking: b.ID, Arrival: s.guestWho(func(g *weekGuest) bool { return g.Facts.Org == b.Facts.GuestOrg }).ID}
 	}),
-	draw(func(s *scene) bookings.KeepVolunteer {
-		return bookings.KeepVolunteer{Pairing: s.aMatch(), Told: s.chance(30)}
+	draw(func(s *scene) volunteers.KeepVolunteer {
+		return volunteers.KeepVolunteer{Pairing: s.aMatch(), Told: s.chance(30)}
 	}),
 	draw(func(s *scene) bookings.KeepRoom { return bookings.KeepRoom{Booking: s.aStay().ID} }),
 	draw((*scene).newNote).repeated(2),
@@ -244,9 +243,9 @@ var stayDraws = []commandDraw{
 		}
 		return payment.Set{Booking: s.aStay().ID, Terms: core.PaymentTerms{Payer: anyOf(s.week, core.PayerGuest, core.PayerTrust)}}
 	}).repeated(3),
-	draw(func(s *scene) arrivals.RecordUnanswered {
+	draw(func(s *scene) bookings.RecordUnanswered {
 		b := s.stayIn(core.StateRequested)
-		return arrivals.RecordUnanswered{Key: core.NoticeKey{Person: s.hostOf(b.room).id, Kind: command.TaskAnswerRequest, About: b.ID}}
+		return bookings.RecordUnanswered{Key: core.NoticeKey{Person: s.hostOf(b.room).id, Kind: command.TaskAnswerRequest, About: b.ID}}
 	}),
 }
 

@@ -20,7 +20,7 @@ import (
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/marketplace/today"
 	"settle.example/settle/marketplace/volunteers"
-	"settle.example/settle/marketplace/volunteers/named"
+	"settle.example/settle/marketplace/volunteers/match"
 	"settle.example/settle/marketplace/volunteers/waiting"
 )
 
@@ -90,7 +90,7 @@ func (w *week) noteSecrets(by *colleague, command command.Command, r command.Rec
 				}
 			}
 		}
-	case named.Note:
+	case match.NoteHelper:
 		news = append(news, secret{text: c.Phone})
 	case arrivals.EditPersonal:
 		var p core.Personal

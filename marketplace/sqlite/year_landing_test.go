@@ -17,6 +17,7 @@ import (
 	"settle.example/settle/marketplace/notice/coming"
 	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/safety"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 // The fourth promise also covers the landing: pack, host, driver and Gaps agree on the first night and on who has a driver.
@@ -53,7 +54,7 @@ func (w *week) noteApproval(command command.Command) {
 		moved(c.Home)
 	case bookings.KeepRoom:
 		w.kept[c.Booking] = true
-	case bookings.KeepVolunteer:
+	case volunteers.KeepVolunteer:
 		w.kept[c.Pairing] = true
 	}
 }
@@ -85,7 +86,7 @@ func (w *week) isQuestioned(agreement, guest core.ID, cause command.GapCause) bo
 			return err
 		}
 		p := firstWhere(w.matches(), func(p weekMatch) bool { return p.ID == agreement })
-		all, err = bookings.OfferObjections(v, p.offer, p.Pairing)
+		all, err = volunteers.Objections(v, p.offer, p.Pairing)
 		return err
 	}))
 	return slices.ContainsFunc(all, func(o command.Objection) bool { return o.Cause == cause })

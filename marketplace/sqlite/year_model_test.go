@@ -24,7 +24,7 @@ import (
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/marketplace/volunteers"
-	"settle.example/settle/marketplace/volunteers/named"
+	"settle.example/settle/marketplace/volunteers/match"
 )
 
 // weekModel is what someone would know who watched every command. It calls none of the rules that it checks.
@@ -216,7 +216,7 @@ func (w *week) noteGuest(by *colleague, command command.Command, r command.Recei
 		w.guest(c.Arrival).keptFrom = maps.Clone(w.guest(c.Arrival).keptFrom)
 	case arrivals.EditPersonal:
 		c.Edit(&w.guest(c.Arrival).personal)
-	case named.Note:
+	case match.NoteHelper:
 		w.guest(c.Guest).personal.SetHelper(c.Kind, c.Name, c.Phone)
 	case payment.Set:
 		if g := w.guest(c.Arrival); g != nil {

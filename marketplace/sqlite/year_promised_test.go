@@ -133,9 +133,9 @@ func (w *week) landLate(lead *colleague, g *weekGuest, host *colleague) {
 
 func (w *week) startWorkLater(lead *colleague, g *weekGuest, host *colleague) {
 	firstDay := g.Facts.At.Date()
-	w.must(lead, arrivals.Start{Arrival: g.ID, FirstDay: firstDay, InUK: true})
+	w.must(lead, arrivals.SetFirstWorkingDay{Arrival: g.ID, FirstDay: firstDay, InUK: true})
 	if b, booked := w.bookAndTell(lead, g, host, core.Range{From: firstDay - core.Date(1+w.IntN(3)), To: firstDay + 14}); booked {
-		w.must(lead, arrivals.Start{Arrival: g.ID, FirstDay: firstDay + core.Date(w.IntN(4))})
+		w.must(lead, arrivals.SetFirstWorkingDay{Arrival: g.ID, FirstDay: firstDay + core.Date(w.IntN(4))})
 		w.expectFirmRent(b)
 	}
 }

@@ -234,7 +234,7 @@ func (w *week) hearOf(command command.Command) {
 func (w *week) checkNights(desk *leadDesk) {
 	ctx, org := w.t.Context(), desk.lead.org
 	counted := map[core.ID]int{}
-	for _, s := range sure(desk.lead.store.Stays(ctx, nights.NightsFilter{GuestOrg: org})) {
+	for _, s := range sure(desk.lead.store.Stays(ctx, nights.Filter{GuestOrg: org})) {
 		counted[s.Booking] += max(s.Paid.Nights(), 0)
 	}
 	stays := where(w.stays(), func(b weekStay) bool {

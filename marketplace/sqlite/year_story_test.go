@@ -165,9 +165,9 @@ func (w *week) expectEmail(b weekStay, body string, right story) {
 
 func (w *week) checkDocuments(lead *colleague, b weekStay, whole story) {
 	detail, room := sure(lead.store.BookingDetail(ctx, b.ID)), sure(lead.store.RoomDetail(ctx, b.room.ID))
-	pay := sure(payment.Read(ctx, lead.store, &detail))
-	w.expectStory(b, "the agreement", textIn(report.AgreementWith(&detail, &room, pay.ForAgreement(), "", w.clock.now)), whole)
-	next, _ := standing.Next(detail.BookingRow, w.clock.now)
+	pay := sure(payment.ReadStay(ctx, lead.store, &detail))
+	w.expectStory(b, "the agreement", textIn(report.Agreement(&detail, &room, pay.ForAgreement(), "", w.clock.now)), whole)
+	next, _ := standing.NextStep(detail.BookingRow, w.clock.now)
 	w.expectStory(b, "the list of bookings", next, whole)
 	for _, id := range b.Guests() {
 		hers := w.staysOf(w.guest(id))

@@ -201,7 +201,7 @@ func (w *week) truthOfLiveStay(b weekStay) belief {
 	if !w.isUsable(b) || slices.ContainsFunc(b.Changes, func(c core.BookingChange) bool { return c.State == core.ChangeAgreed }) {
 		return nil // the lead has yet to decide, or the calendar to answer
 	}
-	if w.realStay(b.ID).neverCame && bookings.BookingDispute(b.Booking) != nil {
+	if w.realStay(b.ID).neverCame && bookings.DisputeOf(b.Booking) != nil {
 		return nil // the arrival was only assumed, and checkDifference expects a task
 	}
 	truth := belief{} // the answer to an open change will decide the terms

@@ -125,7 +125,7 @@ func (r *reader) addOvertaken(b booking) {
 			t.ways = []command.Way{{Label: "Decline", Do: decline}}
 			return t
 		}
-		_, _, find := r.expiredBooking(Expired{ID: b.ID})
+		_, _, find := r.expiredBooking(ExpiredRequest{ID: b.ID})
 		t.ways = []command.Way{find, {Label: "Withdraw request", Do: bookings.WithdrawBooking{Booking: b.ID}}}
 		return t
 	})
@@ -286,7 +286,7 @@ func (r *reader) findTwins() {
 		}
 		if same && !listed[b.Booking] {
 			listed[b.Booking] = true
-			t.ways = arrivals.Ways(r.View(), (&command.Gap{Kind: core.GapDouble, About: b.Booking}), b.Arrival)
+			t.ways = arrivals.GapWays(r.View(), (&command.Gap{Kind: core.GapDouble, About: b.Booking}), b.Arrival)
 			r.addWorded(task{kind: command.TaskImportedTwice, about: b.Booking, arrival: b.Arrival, due: startOf(b.Dates.From)}, t)
 		}
 	}

@@ -94,7 +94,7 @@ func TestAConfirmedStay(t *testing.T) {
 			b.Suspended, h.room = true, &core.Room{}
 		}, "is suspended, but Ada is booked … Reason:"},
 		{"an address that is on its way", func(h *home) {
-			h.reader, h.unread, b.HasHome, b.Dates = h.ruth, notice.NotArrived, true, h.w.Stay(2, 7)
+			h.reader, h.unread, b.HasHome, b.Dates = h.ruth, notice.UnreadableNotArrived, true, h.w.Stay(2, 7)
 		}, "have not reached this computer"},
 		{"the host accepted it", func(h *home) {
 			h.sam.Do(amend.SetContact{LeadsAnswer: core.SwitchOff})
@@ -166,7 +166,7 @@ func TestWhenAHostIsAskedToCheckTheRightToRent(t *testing.T) {
 
 func TestAnExpiredRequestCanBeSentAgain(t *testing.T) {
 	expire := func(h *home, id core.ID, help bool) {
-		h.Expired = []today.Expired{{ID: id, Arrival: h.ada, Person: h.sam.Person, IsPairing: help}}
+		h.Expired = []today.ExpiredRequest{{ID: id, Arrival: h.ada, Person: h.sam.Person, IsPairing: help}}
 		h.w.AdvanceTo(friday + 20)
 	}
 	checkHome(t, asIs, homeCases{

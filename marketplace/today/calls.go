@@ -85,7 +85,7 @@ func (r *reader) callText(a *guests.ArrivalRow, s *bookings.CallStatus, nights c
 		t.ways = []command.Way{{Label: askNextBest, Do: row.NextBest}}
 	}
 	// A gap without a cause, because the other room of a split stay is not a bed to move.
-	t.ways = append(t.ways, arrivals.Ways(r.View(), (&command.Gap{Kind: core.GapBed, Nights: nights}), a.Arrival)...)
+	t.ways = append(t.ways, arrivals.GapWays(r.View(), (&command.Gap{Kind: core.GapBed, Nights: nights}), a.Arrival)...)
 	return t
 }
 
@@ -126,8 +126,8 @@ func (r *reader) callRow(a *guests.ArrivalRow, s *bookings.CallStatus) bookings.
 		furthest, row.Booking, row.Room, row.RoomTitle = state, x.Booking.ID, x.Room.ID, title
 		row.Lacks, row.Clearance, row.Tenancy = x.Room.Facts.Lacks(), x.Clearance, x.Room.ProbablyTenancy()
 		if state == core.StateAccepted {
-			needs, _ := guests.BookingNeedsNow(r.View(), x.Booking) // Check says if they cannot be read
-			row.Question = guests.Question(needs, &x.Room.Facts)
+			needs, _ := guests.PartyNeedsNow(r.View(), x.Booking) // Check says if they cannot be read
+			row.Question = guests.NeedsQuestion(needs, &x.Room.Facts)
 		}
 	}
 	if furthest == core.StateAccepted {

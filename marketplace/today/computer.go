@@ -9,7 +9,6 @@ import (
 	"settle.example/settle/marketplace/amend"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/query"
 )
 
 const (
@@ -21,13 +20,13 @@ const (
 func (r *reader) findComputerTasks() {
 	c := &r.rows.Computer
 	if c.Clock.Ahead != 0 {
-		r.addWorded(task{kind: query.TaskClock}, text{
+		r.addWorded(task{kind: command.TaskClock}, text{
 			title: strings.TrimSuffix(c.Clock.Sentence(), "."),
 			detail: fmt.Sprintf("The clock shows %s. %s "+
 				"Settle will check the clock again when this computer next connects to another one.", r.now, c.Clock.Consequence()),
 		})
 	} else if c.DateJumped {
-		r.addWorded(task{kind: query.TaskClock}, text{
+		r.addWorded(task{kind: command.TaskClock}, text{
 			title: "Check that today is " + r.today.Long(),
 			detail: "This computer’s date has moved forward by more than 3 months since Settle was last used. " +
 				"If it is wrong, correct it before you make any changes. Any details that are hidden will then return.",
@@ -49,7 +48,7 @@ func (r *reader) findComputerTasks() {
 			title = "This computer’s data seems to have come from a backup or copy"
 		}
 		detail := fmt.Sprintf("Settle found this problem on %s. %s", c.ReissuedAt, DescribeReissue(c.Reissue))
-		r.addWorded(task{kind: query.TaskWrittenAgain}, text{title: title, detail: detail})
+		r.addWorded(task{kind: command.TaskWrittenAgain}, text{title: title, detail: detail})
 	}
 	r.findRejoinTasks()
 	if r.isNews(c.Missing.Noticed) {
@@ -64,7 +63,7 @@ func (r *reader) findComputerTasks() {
 		if !r.sys.AnswersFor(r.me, s.Device) {
 			continue
 		}
-		r.addWorded(task{kind: query.TaskWriteAgain, about: r.ownerOf(s.Device)}, text{
+		r.addWorded(task{kind: command.TaskWriteAgain, about: r.ownerOf(s.Device)}, text{
 			title: fmt.Sprintf("%s made by %s may need to be restored", plural.Of(s.Entries, "change"), r.ownerName(s.Device)),
 			detail: fmt.Sprintf("Settle ignored changes from 2 computers because they were using copies of the same data "+
 				"folder. You can restore these changes to %s, made since %s. Check who made the changes before you restore them.",
@@ -111,7 +110,7 @@ func (r *reader) findSilentNodes() {
 		if owner := r.ownerOf(s.Device); r.sys.IsAlwaysOn(owner, whose) {
 			whose = r.OrgName(r.sys.Persons[owner].Org)
 		}
-		r.addWorded(task{kind: query.TaskNodeSilent, about: r.ownerOf(s.Device)}, text{
+		r.addWorded(task{kind: command.TaskNodeSilent, about: r.ownerOf(s.Device)}, text{
 			title: fmt.Sprintf("The always-on computer belonging to %s is not responding", whose),
 			detail: fmt.Sprintf("It last connected on %s. Contact the person who looks after it. "+
 				"If it is no longer used, remove it (computer %s) and invite a new one.", s.Heard, shortID(s.Device)),

@@ -6,8 +6,8 @@ import (
 
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/computer"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/query"
 	"settle.example/settle/marketplace/today"
 )
 
@@ -40,16 +40,16 @@ func TestProblemsWithThisComputer(t *testing.T) {
 		}, "“Maya” have a future date"},
 		{"another trust's host's date", func(h *home) { h.Computer.Ahead = []core.DeviceID{h.sam.ID} }, nothing},
 		{"this clock is the slow one", func(h *home) {
-			h.Computer.Ahead, h.Computer.Clock = []core.DeviceID{h.maya.ID}, query.ClockOff{Sure: true, Ahead: -time.Hour}
+			h.Computer.Ahead, h.Computer.Clock = []core.DeviceID{h.maya.ID}, computer.ClockOff{Sure: true, Ahead: -time.Hour}
 		}, "never “Maya”"},
 	})
 }
 
 func TestABookingThatAComputerProblemUndid(t *testing.T) {
-	var l *bookings.Loss
+	var l *bookings.ForkLoss
 	start := func(h *home) {
-		b := bookings.Booking{ID: someID, Arrival: h.ada, Host: h.sam.Person, GuestOrg: "RXX", Dates: fortnight, State: core.StateConfirmed}
-		h.Computer.Undone = []bookings.Loss{{Was: b, Is: b, At: morning}}
+		b := bookings.Snapshot{ID: someID, Arrival: h.ada, Host: h.sam.Person, GuestOrg: "RXX", Dates: fortnight, State: core.StateConfirmed}
+		h.Computer.Undone = []bookings.ForkLoss{{Was: b, Is: b, At: morning}}
 		l = &h.Computer.Undone[0]
 	}
 	went := func(from, to core.BookingState) func(*home) {
@@ -63,16 +63,16 @@ func TestABookingThatAComputerProblemUndid(t *testing.T) {
 		{"new dates, for the host", func(h *home) {
 			h.reader, l.Is.Dates.To = h.sam, friday+40
 		}, "for Ada has gone back to its earlier dates"},
-		{"all of it", func(*home) { l.Is = bookings.Booking{} }, "(booking_missing) The booking for Ada is missing"},
+		{"all of it", func(*home) { l.Is = bookings.Snapshot{} }, "(booking_missing) The booking for Ada is missing"},
 		{"all of it, for the host", func(h *home) {
-			h.reader, l.Is = h.sam, bookings.Booking{}
+			h.reader, l.Is = h.sam, bookings.Snapshot{}
 		}, "may still be relying … never Ada"},
 		{"someone else's", asMaya, nothing},
 	})
 }
 
 func TestABookingThatAComputerProblemDelays(t *testing.T) {
-	checkHome(t, func(h *home) { h.Computer.HeldUp = []today.HeldUp{{Booking: bookings.Booking{GuestOrg: "RXX"}}} }, homeCases{
+	checkHome(t, func(h *home) { h.Computer.HeldUp = []today.HeldUp{{Snapshot: bookings.Snapshot{GuestOrg: "RXX"}}} }, homeCases{
 		{"a future date", asIs, "future date … check this booking by phone"},
 		{"a restored calendar", func(h *home) { h.Computer.HeldUp[0].Forked = true }, "cannot accept bookings"},
 		{"someone else's", asSam, nothing},
@@ -80,7 +80,7 @@ func TestABookingThatAComputerProblemDelays(t *testing.T) {
 }
 
 func TestAnEditThatWasOverwritten(t *testing.T) {
-	checkHome(t, func(h *home) { h.Edits = []today.Edit{{By: h.maya.Person, Title: "Attic"}} }, homeCases{
+	checkHome(t, func(h *home) { h.Edits = []today.ReplacedEdit{{By: h.maya.Person, Title: "Attic"}} }, homeCases{
 		{"an arrival", func(h *home) { h.Edits[0].Arrival = h.ada }, "You and Maya both changed the details for Ada"},
 		{"a room", func(h *home) { h.Edits[0].Room, h.query.Kind = someID, command.TaskSeeRoomReplaced }, "both changed “Attic”"},
 		{"an offer", func(h *home) { h.Edits[0].Offer, h.query.Kind = someID, command.TaskSeeOfferReplaced }, "replaced yours"},

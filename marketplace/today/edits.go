@@ -21,7 +21,7 @@ func (r *reader) findReplacedEdits() {
 	}
 }
 
-func (r *reader) replacedText(e Edit) text {
+func (r *reader) replacedText(e ReplacedEdit) text {
 	record := "a listing"
 	if !e.Arrival.IsZero() {
 		record = "the details for " + r.ArrivalName(e.Arrival)

@@ -75,12 +75,12 @@ func (r *reader) findAgeingFacts() {
 	}
 	switch {
 	case r.isDismissed(taskReviewLaw):
-	case rooms.StaleNote(r.today) != "":
+	case rooms.StaleRuleNote(r.today) != "":
 		r.addWorded(task{kind: taskReviewLaw}, text{
 			title:  "Ask IT to update Settle",
 			detail: "The legal information in packs and agreements is from an earlier tax year, and may be out of date.",
 		})
-	case rooms.StaleNote(r.today+reviewAhead) != "":
+	case rooms.StaleRuleNote(r.today+reviewAhead) != "":
 		r.addWorded(task{kind: taskReviewLaw}, text{
 			title:  "Ask IT to update Settle in April",
 			detail: "From 6 April, packs and agreements will say that their legal information is from the last tax year.",
@@ -104,10 +104,10 @@ func (r *reader) whyRentsAreOld() string {
 	}
 	var newest core.Date
 	for _, area := range latest.Areas {
-		if rooms.RentsTo(area).IsZero() || rooms.Frozen(area) { // entered by hand, or left to TaskNewerRents
+		if rooms.AverageRentsTo(area).IsZero() || rooms.IsAverageFrozen(area) { // entered by hand, or left to TaskNewerRents
 			return ""
 		}
-		newest = max(newest, rooms.RentsTo(area))
+		newest = max(newest, rooms.AverageRentsTo(area))
 	}
 	if newest.IsZero() || r.today < newest+2*year { // a year for the next rents, and another to publish them
 		return ""

@@ -11,6 +11,7 @@ import (
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/guests"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 const taskCheckPlan core.TaskKind = "check_plan"
@@ -28,7 +29,7 @@ func (r *reader) describeMisfit(a *guests.ArrivalRow, g command.Gap) (title, det
 	whyNot := "They declined the request, and nobody else has been asked."
 	var objections []command.Objection
 	if p, ok := offer.PairingByID(g.About); ok {
-		objections, _ = bookings.OfferObjections(r.View(), offer, p) // they have just been read, and the title is true without them
+		objections, _ = volunteers.Objections(r.View(), offer, p) // they have just been read, and the title is true without them
 		if !p.CalledOff.IsZero() && p.Reason == core.ReasonTooBusy {
 			whyNot = "They accepted, but were already fully booked. Nobody else has been asked."
 		}

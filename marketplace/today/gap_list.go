@@ -89,7 +89,7 @@ func (r *reader) bestAction(row *arrivals.GapRow) command.Way {
 	}
 	for _, l := range row.Lacks {
 		if l.Gap != nil && mayAct {
-			if ways := arrivals.Ways(r.View(), l.Gap, row.Arrival); len(ways) > 0 {
+			if ways := arrivals.GapWays(r.View(), l.Gap, row.Arrival); len(ways) > 0 {
 				return ways[0]
 			}
 		}

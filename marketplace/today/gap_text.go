@@ -24,7 +24,7 @@ func (r *reader) gapText(arrival core.ID, gaps []command.Gap) text {
 		b = r.BookingRow(g.About)
 	}
 	b.RoomTitle = quoted(cmp.Or(b.RoomTitle, "Room"))
-	t := text{ways: arrivals.Ways(r.View(), &g, arrival)}
+	t := text{ways: arrivals.GapWays(r.View(), &g, arrival)}
 	switch g.Kind {
 	case core.GapPickup:
 		t.title, t.detail = r.describePickupGap(&t, &a, g)
@@ -148,7 +148,7 @@ func (r *reader) mentionGap(t *text, a *guests.ArrivalRow, g command.Gap) {
 		t.detail = sentences(t.detail, noPickup)
 	}
 	if g.Kind == core.GapTwoDrivers || g.Kind == core.GapMisfit || g.Kind == core.GapPickup && g.Cause != command.CauseNone {
-		if ways := arrivals.Ways(r.View(), &g, a.Arrival); len(ways) > 0 {
+		if ways := arrivals.GapWays(r.View(), &g, a.Arrival); len(ways) > 0 {
 			t.ways = append(t.ways, ways[0])
 		}
 	}
@@ -230,7 +230,7 @@ func (r *reader) describeBedGap(t *text, a *guests.ArrivalRow, g command.Gap, b 
 	case command.CauseLapsed:
 		detail = fmt.Sprintf("The booking for %s was not confirmed in time.", room)
 	case command.CauseStaying:
-		if _, whole := r.Booking(g.About); whole != nil && bookings.BookingDispute(whole) != nil {
+		if _, whole := r.Booking(g.About); whole != nil && bookings.DisputeOf(whole) != nil {
 			return a.Name + " may have no bed", fmt.Sprintf("Their booking for %s has ended. Check where they are staying.", room)
 		}
 		if b.State == core.StateRequested {

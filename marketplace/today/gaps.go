@@ -108,7 +108,7 @@ func (r *reader) findGapTasks() {
 		t.bedless = g.Kind == core.GapBed && g.Nights.From <= max(r.today, p.At.Date())
 		t.bed = arrivals.ProvisionAsked
 		if rest, open := g.Unrequested(r.rows.Requested[p.Arrival], r.today); open {
-			t.bed = arrivals.GapProvided(rest).State
+			t.bed = arrivals.ProvidedFor(rest).State
 		}
 		r.add(t, func() text { return r.gapText(p.Arrival, p.gaps) })
 	}
@@ -132,8 +132,8 @@ func misleadsDriver(g command.Gap) bool {
 	return g.Kind == core.GapPickup && g.Cause == command.CauseMoved
 }
 
-// ArrivalTasks returns a task for each gap, for the arrival's own page.
-func ArrivalTasks(src Source, arrival core.ID, gaps []command.Gap) []command.Task {
+// arrivalTasks returns a task for each gap, for the arrival's own page.
+func arrivalTasks(src Source, arrival core.ID, gaps []command.Gap) []command.Task {
 	r := newReader(src, nil)
 	gaps = withTasks(gaps)
 	for i, g := range gaps {

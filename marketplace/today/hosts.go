@@ -37,7 +37,7 @@ func (r *reader) findUnreadyRooms() {
 
 // undatedText names the electrical check if it is the only date that is missing, and lists the room's other open questions.
 func (r *reader) undatedText(u UnreadyRoom) text {
-	way := rooms.NewCheckWay((&core.Room{ID: u.Room}))
+	way := rooms.NewSafetyCheckWay((&core.Room{ID: u.Room}))
 	way.Label = "Enter dates"
 	room, err := r.View().Room(u.Room)
 	if err != nil || !room.MayChange(r.sys, r.me, r.today) {

@@ -10,7 +10,6 @@ import (
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/query"
 	"settle.example/settle/marketplace/volunteers/waiting"
 )
 
@@ -250,34 +249,34 @@ var kinds = map[core.TaskKind]Kind{
 		"old computer still has access", "old computers still have access"),
 	taskStalled: kind(warning, TopicComputer, "View this computer",
 		"computer could not finish its automatic work", "computers could not finish their automatic work"),
-	query.TaskClock: kind(warning, TopicSharing, "Go to Sharing",
+	command.TaskClock: kind(warning, TopicSharing, "Go to Sharing",
 		"computer has the wrong time", "computers have the wrong time"),
-	query.TaskWrittenAgain: kind(warning, TopicSharing, "Go to Sharing",
+	command.TaskWrittenAgain: kind(warning, TopicSharing, "Go to Sharing",
 		"computer has had its changes restored", "computers have had their changes restored"),
 	TaskRejoined: kind(warning, TopicSharing, "Go to Sharing",
 		"computer needs your registrar’s help", "computers need your registrar’s help"),
 	taskWorkMissing: kind(warning, TopicSharing, "Go to Sharing",
 		"computer may be missing some of your changes", "computers may be missing some of your changes"),
-	query.TaskWriteAgain: kind(warning, TopicSharing, "Go to Sharing",
+	command.TaskWriteAgain: kind(warning, TopicSharing, "Go to Sharing",
 		"computer has missing changes", "computers have missing changes"),
-	query.TaskNodeSilent: kind(warning, TopicSharing, "Go to Sharing",
+	command.TaskNodeSilent: kind(warning, TopicSharing, "Go to Sharing",
 		"always-on computer is not responding", "always-on computers are not responding"),
-	query.TaskChooseInvitee: kind(warning, TopicPeople, "Choose computer",
+	command.TaskChooseInvitee: kind(warning, TopicPeople, "Choose computer",
 		"invitation was used twice", "invitations were used twice"),
-	query.TaskRecovered: kind(warning, TopicPeople, "View people",
+	command.TaskRecovered: kind(warning, TopicPeople, "View people",
 		"registrar was added using the recovery file", "registrars were added using the recovery file"),
-	query.TaskRegistrarRemoved: kind(warning, TopicPeople, "View people",
+	command.TaskRegistrarRemoved: kind(warning, TopicPeople, "View people",
 		"registrar’s computer was removed", "registrars’ computers were removed"),
-	query.TaskStillCalls: kind(warning, TopicPeople, "View people",
+	command.TaskStillCalls: kind(warning, TopicPeople, "View people",
 		"removed computer is trying to connect", "removed computers are trying to connect"),
-	query.TaskKeeperGone: kind(warning, TopicPeople, "View people",
+	command.TaskKeeperGone: kind(warning, TopicPeople, "View people",
 		"removed computer still manages room calendars or offers of help", "removed computers still manage room calendars or offers of help"),
-	query.TaskDoAgain: kind(warning, TopicPeople, "View people",
+	command.TaskDoAgain: kind(warning, TopicPeople, "View people",
 		"change to someone’s access did not take effect", "changes to people’s access did not take effect"),
 
-	query.TaskDateRemoval: kind(setback, TopicPeople, "View people",
+	command.TaskDateRemoval: kind(setback, TopicPeople, "View people",
 		"removed computer has changes that have not been applied", "removed computers have changes that have not been applied"),
-	query.TaskLeftOut: kind(setback, TopicPeople, "View people",
+	command.TaskLeftOut: kind(setback, TopicPeople, "View people",
 		"computer needs a new invitation", "computers need a new invitation"),
 	bookings.TaskSeeCall: kind(setback, TopicBed, "View arrival",
 		"room search needs your attention", "room searches need your attention").listedBy("Find beds"),
@@ -377,7 +376,7 @@ var kinds = map[core.TaskKind]Kind{
 		"guest has not been told of a change to their stay", "guests have not been told of a change to their stay"),
 	taskGiveNumber: kind(setback, TopicArrival, "View arrival",
 		"new phone number needs passing on", "new phone numbers need passing on"),
-	waiting.Task: kind(deadline, TopicArrival, "View arrival",
+	waiting.TaskTellOuting: kind(deadline, TopicArrival, "View arrival",
 		"person needs to be told about an outing", "people need to be told about an outing"),
 	taskNoNextHome: kind(deadline, TopicArrival, "View arrival",
 		"person has no next home recorded", "people have no next home recorded"),
@@ -464,7 +463,7 @@ var kinds = map[core.TaskKind]Kind{
 		"booking has been updated", "bookings have been updated"),
 	command.TaskSeePairing: kind(news, TopicHelp, "View details",
 		"request for help was cancelled", "requests for help were cancelled"),
-	query.TaskSecondRegistrar: kind(advice, TopicPeople, "View people",
+	command.TaskSecondRegistrar: kind(advice, TopicPeople, "View people",
 		"more registrar is needed", "more registrars are needed"),
 
 	// These have their own places in an Agenda, outside the list of tasks.

@@ -17,7 +17,7 @@ import (
 
 func TestEveryKindOfTaskIsInTheTable(t *testing.T) {
 	declaration := regexp.MustCompile(`TaskKind\s+= "(\w+)"`)
-	declared := map[core.TaskKind]bool{waiting.Task: true}
+	declared := map[core.TaskKind]bool{waiting.TaskTellOuting: true}
 	err := filepath.WalkDir("..", func(path string, _ fs.DirEntry, err error) error {
 		if err != nil || filepath.Ext(path) != ".go" || strings.HasSuffix(path, "_test.go") {
 			return err

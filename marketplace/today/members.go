@@ -12,7 +12,6 @@ import (
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/members"
-	"settle.example/settle/marketplace/query"
 )
 
 // findMemberTasks finds the tasks about access, for registrars and coordinators.
@@ -42,7 +41,7 @@ func (r *reader) findReusedInvitations() {
 		for _, id := range invitation.Uses {
 			ids = append(ids, id.String()[:4])
 		}
-		r.addWorded(task{kind: query.TaskChooseInvitee, about: invitation.ID()}, text{
+		r.addWorded(task{kind: command.TaskChooseInvitee, about: invitation.ID()}, text{
 			title: "The invitation for " + r.nameOf(invitation.Person) + " was used on 2 computers",
 			detail: fmt.Sprintf("Neither computer can join until you choose one. "+
 				"Phone the person you invited and ask for the computer ID on their Sharing page. It should start with %s. "+
@@ -54,7 +53,7 @@ func (r *reader) findReusedInvitations() {
 func (r *reader) findRegistrarTasks() {
 	for _, use := range r.sys.Recovered() {
 		if r.isNews(use.At) {
-			r.addWorded(task{kind: query.TaskRecovered, about: use.Person}, text{
+			r.addWorded(task{kind: command.TaskRecovered, about: use.Person}, text{
 				title: fmt.Sprintf("The recovery file was used to make %s a registrar", r.nameOf(use.Person)),
 				detail: fmt.Sprintf("This happened on %s. If nobody in your team did this, someone else has the recovery "+
 					"file. In that case, remove this person’s registrar role.", use.At),
@@ -63,7 +62,7 @@ func (r *reader) findRegistrarTasks() {
 	}
 	shared := !r.sys.Rehearsal || r.rows.Computer.Connected
 	if shared && r.sys.Registrars() == 1 && r.me.Roles.Has(core.RoleRegistrar) && r.hasColleagues() {
-		r.addWorded(task{kind: query.TaskSecondRegistrar}, text{
+		r.addWorded(task{kind: command.TaskSecondRegistrar}, text{
 			title: "Add a second registrar",
 			detail: "Only you can manage access to Settle. Make a colleague a registrar too, in case you are away or lose " +
 				"your computer.",
@@ -84,7 +83,7 @@ func (r *reader) findRemovedRegistrars() {
 		if r.sys.IsRecovery(by) {
 			how = "the recovery file. If nobody in your team did this, someone else has the file."
 		}
-		r.addWorded(task{kind: query.TaskRegistrarRemoved, about: was.Person}, text{
+		r.addWorded(task{kind: command.TaskRegistrarRemoved, about: was.Person}, text{
 			title:  fmt.Sprintf("A computer belonging to %s, a registrar, was removed", r.ownerName(gone.Device)),
 			detail: fmt.Sprintf("This was done on %s using %s", gone.At, how),
 		})
@@ -95,7 +94,7 @@ func (r *reader) findRemovedRegistrars() {
 func (r *reader) findLeftOutWork() {
 	for _, gone := range r.sys.Undated() {
 		if stored := r.rows.Members.Stored[gone.Device]; stored > gone.LastGood {
-			r.addWorded(task{kind: query.TaskDateRemoval, about: r.ownerOf(gone.Device)}, text{
+			r.addWorded(task{kind: command.TaskDateRemoval, about: r.ownerOf(gone.Device)}, text{
 				title: fmt.Sprintf("A computer belonging to %s was removed, and %s not been applied",
 					r.ownerName(gone.Device), plural.Count(int(stored-gone.LastGood), "change made on it has", "changes made on it have")),
 				detail: fmt.Sprintf("These changes were left out when the computer was removed. "+
@@ -105,7 +104,7 @@ func (r *reader) findLeftOutWork() {
 		}
 	}
 	for _, o := range r.rows.Members.Outsiders {
-		r.addWorded(task{kind: query.TaskLeftOut}, text{
+		r.addWorded(task{kind: command.TaskLeftOut}, text{
 			title: fmt.Sprintf("Changes from a computer set up for %s are being ignored", cmp.Or(o.Invitee, unnamed)),
 			detail: fmt.Sprintf("The invitation for computer %s is no longer valid. "+
 				"If the computer belongs to this person, invite them again. Their changes will be restored when they join.", shortID(o.Device)),
@@ -120,7 +119,7 @@ func (r *reader) findVoidActions() {
 			continue
 		}
 		if what, way := r.repeatAction(e); way.Do != nil {
-			r.addWorded(task{kind: query.TaskDoAgain}, text{
+			r.addWorded(task{kind: command.TaskDoAgain}, text{
 				title: what + " did not take effect",
 				detail: fmt.Sprintf("This change was made on %s on a computer belonging to %s. "+
 					"That computer was then removed by someone who had not received the change. "+
@@ -171,7 +170,7 @@ func (r *reader) findRemovedCallers() {
 		if delete(calls, gone.Device); call == nil || gone.Trusted && gone.Reason != core.ReasonReplaced {
 			continue
 		}
-		r.addWorded(task{kind: query.TaskStillCalls, about: r.ownerOf(gone.Device)}, text{
+		r.addWorded(task{kind: command.TaskStillCalls, about: r.ownerOf(gone.Device)}, text{
 			title: fmt.Sprintf("A removed computer belonging to %s is still trying to connect", r.ownerName(gone.Device)),
 			detail: fmt.Sprintf("It tried to connect to %s’s computer on %s, but did not receive any data. "+
 				"If you think that it was removed by mistake, ask whoever removed it. "+
@@ -193,7 +192,7 @@ func (r *reader) findRemovedKeepers() {
 		if len(k.Offers) > 0 {
 			what = append(what, plural.Of(len(k.Offers), "volunteer offer"))
 		}
-		r.addWorded(task{kind: query.TaskKeeperGone, about: r.ownerOf(k.Device)}, text{
+		r.addWorded(task{kind: command.TaskKeeperGone, about: r.ownerOf(k.Device)}, text{
 			title: fmt.Sprintf("A removed computer belonging to %s still manages %s", r.ownerName(k.Device), strings.Join(what, " and ")),
 			detail: "New requests cannot be accepted until you select “Take over”. " +
 				"Anything already agreed is not affected. If its owner wants to use Settle again, ask whoever removed it.",

@@ -15,7 +15,7 @@ func TestWhatARegistrarHearsAboutComputers(t *testing.T) {
 	remove := func(by, d *markettest.Device) { by.Do(members.RevokeDevice{Device: d.ID, Reason: core.ReasonOther}) }
 	silent := func(days int) func(*home) {
 		return func(h *home) {
-			h.Computer.Silent = []today.Silence{{Device: h.sam.ID, Heard: at(-days, 9), Tried: morning}}
+			h.Computer.Silent = []today.SilentNode{{Device: h.sam.ID, Heard: at(-days, 9), Tried: morning}}
 		}
 	}
 	kept := func(h *home) {

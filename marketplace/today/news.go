@@ -82,7 +82,7 @@ func (r *reader) endOfHelpWords(p Pairing, end *notice.Agreement) (title, detail
 	switch {
 	case end.Ended:
 		return "There is no longer any need to %[2]s", "Their recruitment lead has ended this match. Thank you for volunteering."
-	case end.Cause == notice.Expired:
+	case end.Cause == notice.CauseExpired:
 		title, why = "The request to %[2]s has closed", "No answer was recorded in time. If you can still help, tell the recruitment lead."
 	case p.Reason == core.ReasonTooBusy:
 		why = "You had already accepted other requests, and this one would have put you over your limit."

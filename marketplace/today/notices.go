@@ -141,12 +141,12 @@ func (r *reader) phoneText(all []notice.Notice) text {
 	t.short = r.shortCall(all)
 	switch verb, _ := n.HowToContact(); {
 	case n.ForCoordinator:
-		t.short = command.Short{}
+		t.short = command.ShortWords{}
 		t.title = "Ask " + r.overseer() + " to contact " + n.Who()
 		return t // they are stopped, so the title does not link them to a guest
 	case !n.MayAnswer && (n.Phone == "" || n.NeedsAnswer()):
 		leads := rooms.LeadsToAsk(r.View(), n.Org)
-		t.short = command.Short{}
+		t.short = command.ShortWords{}
 		t.title = "Ask " + leads + " to phone " + n.Who()
 		if n.LeftToOthers {
 			t.title = plural.Capital(leads) + " has a task to phone " + n.Who()
@@ -163,10 +163,10 @@ func (r *reader) phoneText(all []notice.Notice) text {
 }
 
 // shortCall keeps the whole text after an early departure, because a lead who dials from Home must read its warning.
-func (r *reader) shortCall(call []notice.Notice) command.Short {
+func (r *reader) shortCall(call []notice.Notice) command.ShortWords {
 	n := &call[0]
 	verb, contact := n.HowToContact()
-	s := command.Short{Button: n.ContactLabel()}
+	s := command.ShortWords{Button: n.ContactLabel()}
 	if !n.LeftEarly {
 		s.Title, s.Detail = verb+" "+n.Who()+" "+r.whyPhone(call), contact+" · "+n.Why()
 	}
@@ -232,7 +232,7 @@ func (r *reader) findExpiredRequests() {
 	}
 }
 
-func (r *reader) expiredBooking(e Expired) (what string, again command.Command, other command.Way) {
+func (r *reader) expiredBooking(e ExpiredRequest) (what string, again command.Command, other command.Way) {
 	room, b := r.Booking(e.ID)
 	if room == nil {
 		return "for the room", nil, other
@@ -246,7 +246,7 @@ func (r *reader) expiredBooking(e Expired) (what string, again command.Command, 
 	return fmt.Sprintf("for %s from %s", quoted(r.RoomTitle(room.ID)), b.WholeStay()), request, other
 }
 
-func (r *reader) expiredPairing(e Expired) (what string, again command.Command, other command.Way) {
+func (r *reader) expiredPairing(e ExpiredRequest) (what string, again command.Command, other command.Way) {
 	offer, err := r.View().OfferOfPairing(e.ID)
 	if err != nil {
 		return "for help", nil, other

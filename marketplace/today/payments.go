@@ -42,14 +42,14 @@ func (r *reader) findRentChanges() {
 
 // findSentRent names all the months in one task, because a scheme that has just upgraded has marked none as paid.
 func (r *reader) findSentRent(org string, months payment.Months) {
-	if twice := months.Where(func(m payment.RentpaidMonth) bool { return m.Twice }); len(twice) > 0 {
+	if twice := months.Where(func(m payment.MonthProgress) bool { return m.Twice }); len(twice) > 0 {
 		var advice string
 		for _, m := range twice {
 			advice = sentences(advice, m.TwiceAdvice())
 		}
 		r.addRentTask(taskRentSentTwice, org, "Rent owed for "+twice.Names()+" was exported on 2 computers", advice)
 	}
-	late := months.Where(func(m payment.RentpaidMonth) bool { return m.Waiting() > 0 && m.On+daysToPay <= r.today })
+	late := months.Where(func(m payment.MonthProgress) bool { return m.Waiting() > 0 && m.On+daysToPay <= r.today })
 	if len(late) == 0 {
 		return
 	}
@@ -73,7 +73,7 @@ func (r *reader) findUnsettledHosts(org string, months payment.Months) {
 	}
 }
 
-func (r *reader) addUnsettledHost(org string, m payment.RentpaidMonth, b payment.Balance, account payment.Account) {
+func (r *reader) addUnsettledHost(org string, m payment.MonthProgress, b payment.Balance, account payment.Account) {
 	reference := "The payee reference is " + b.Reference() + "."
 	switch {
 	case b.Lowered > 0:
@@ -107,7 +107,7 @@ func (r *reader) addSplitAccount(c payment.MarkNet, reference string) {
 
 func (r *reader) findMissingPayers(org string, months payment.Months) {
 	stays := "past stays"
-	if ended := months.Where(func(m payment.RentpaidMonth) bool { return m.Ended && m.NoPayer > 0 }); len(ended) > 0 {
+	if ended := months.Where(func(m payment.MonthProgress) bool { return m.Ended && m.NoPayer > 0 }); len(ended) > 0 {
 		stays = "stays in " + ended.Names()
 	} else if !r.LacksPayers(org) && !r.RentEstimate(org).NoPayer {
 		return

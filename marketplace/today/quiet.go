@@ -7,7 +7,6 @@ import (
 	"settle.example/settle/marketplace/arrivals/catchup"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/query"
 	"settle.example/settle/marketplace/safety"
 )
 
@@ -34,10 +33,10 @@ func (r *reader) quietOfRecord(t *task, b *Booking) command.Quiet {
 	isCheck := t.kind == command.TaskRightToRent
 	switch {
 	case isCheck && b.ArrivedOn.IsZero() && t.due.Date() > r.today && (j == nil || j.Lands.Date() > r.today && !j.InUK):
-		return query.QuietNotYet
+		return command.QuietNotYet
 	case j != nil && j.Tries.Count >= worryingTries:
 	case isCheck && r.isOld(b.Dates.To), !isCheck && r.isOld(t.due.Date()) && r.doubtAbout(b) == "":
-		return query.QuietOld
+		return command.QuietOld
 	}
 	return ""
 }
@@ -51,9 +50,9 @@ func (r *reader) quietOfStep(j *arrivals.Journey, s *arrivals.PlannedStep) comma
 	case s.IsCheckIn() && j.Tries.Count >= worryingTries, s.Key == catchup.First && r.awaitedCall(j) != nil:
 	case isAboutHome && j.Home.Guarantor == core.GuarantorRefused:
 	case s.Key == stepNextHome && r.isStillLooking(j), r.waitsForCall(j, s):
-		return query.QuietNotYet
+		return command.QuietNotYet
 	case r.isOld(s.Chased) && r.isOld(lastAsked(j, s)):
-		return query.QuietOld
+		return command.QuietOld
 	}
 	return ""
 }
@@ -91,9 +90,9 @@ func (r *reader) quietOfNextHome(j *arrivals.Journey) command.Quiet {
 	switch {
 	case j.Home.Guarantor == core.GuarantorRefused, j.Tries.Count >= worryingTries:
 	case r.isStillLooking(j):
-		return query.QuietNotYet
+		return command.QuietNotYet
 	case !isUnhoused && r.isOld(j.StayEnds):
-		return query.QuietOld
+		return command.QuietOld
 	}
 	return ""
 }
@@ -107,14 +106,14 @@ func (r *reader) quietOf(t *task) command.Quiet {
 		return t.group.quiet
 	case taskTelephone:
 		if t.leftToOthers {
-			return query.QuietNotYet
+			return command.QuietNotYet
 		}
 	case taskNoNextHome:
 		return r.quietOfNextHome(r.journeyOf(t.arrival))
 	case command.TaskFinishPairing:
 		isOwn := func(p Pairing) bool { return p.ID == t.about && p.Volunteer == r.me.Person }
 		if r.isOld(t.due.Date()) && !slices.ContainsFunc(r.rows.Pairings, isOwn) {
-			return query.QuietOld
+			return command.QuietOld
 		}
 	}
 	return ""
@@ -202,7 +201,7 @@ func (r *reader) quieten() {
 			cover.rank = min(cover.rank, t.rank)
 			cover.urgent = cover.urgent || t.urgent
 		}
-		t.quiet = query.QuietCovered
+		t.quiet = command.QuietCovered
 		cover.covering = true
 	}
 }

@@ -11,7 +11,6 @@ import (
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/query"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/today"
 )
@@ -147,7 +146,7 @@ func TestEveryTaskIsOnOneListAndNoCoverIsQuiet(t *testing.T) {
 			q.Every, q.Summary, q.Limit = true, true, 50
 			return today.AgendaOf(h, &h.Rows, q)
 		}
-		current, covered := list(today.Query{Current: true}), list(today.Query{Quiet: query.QuietCovered}).TotalTasks
+		current, covered := list(today.Query{Current: true}), list(today.Query{Quiet: command.QuietCovered}).TotalTasks
 		expect.Equal(t, current.TotalTasks+current.NotYet+current.Old+covered, list(today.Query{}).TotalTasks)
 		expect.Equal(t, current.Separate, current.TotalTasks)
 		expect.Equal(t, slices.ContainsFunc(current.First, func(task command.Task) bool { return task.Quiet != "" }), false)

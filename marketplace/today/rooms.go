@@ -11,16 +11,16 @@ import (
 	"settle.example/settle/marketplace/rooms/offering"
 )
 
-var listingKinds = map[Problem]core.TaskKind{
-	Incomplete:  command.TaskCompleteRoom,
-	OverCap:     command.TaskReprice,
-	Unconfirmed: command.TaskReconfirm,
+var listingKinds = map[ListingProblem]core.TaskKind{
+	ListingIncomplete:  command.TaskCompleteRoom,
+	ListingOverCap:     command.TaskReprice,
+	ListingUnconfirmed: command.TaskReconfirm,
 }
 
-var listingAdvice = map[Problem]string{
-	Incomplete:  "Check that the listing includes the furniture, shared spaces and safety check dates.",
-	OverCap:     "Rooms over the cap are hidden from searches until the rent is lowered. Agreed bookings are not affected.",
-	Unconfirmed: "Ask the hosts whether their rooms are still available.",
+var listingAdvice = map[ListingProblem]string{
+	ListingIncomplete:  "Check that the listing includes the furniture, shared spaces and safety check dates.",
+	ListingOverCap:     "Rooms over the cap are hidden from searches until the rent is lowered. Agreed bookings are not affected.",
+	ListingUnconfirmed: "Ask the hosts whether their rooms are still available.",
 }
 
 // findListingTasks gives a host one task a room. An organisation's rooms share one if there are many.
@@ -30,18 +30,18 @@ func (r *reader) findListingTasks() {
 		if l.ManagedCount > len(l.Managed) {
 			l.Managed = nil
 			summary := text{title: kinds[kind].Headline(l.ManagedCount), detail: listingAdvice[l.Problem]}
-			if l.Problem == OverCap {
+			if l.Problem == ListingOverCap {
 				summary.detail += r.homesOnlyAdvice()
 			}
 			r.addWorded(task{kind: kind, count: l.ManagedCount}, summary)
 		}
 		for _, room := range slices.Concat(l.Own, l.Managed) {
 			undated := func(u UnreadyRoom) bool { return u.Room == room.ID && u.SafetyDates }
-			if l.Problem == Incomplete && slices.ContainsFunc(r.rows.Unready, undated) {
+			if l.Problem == ListingIncomplete && slices.ContainsFunc(r.rows.Unready, undated) {
 				continue // see findUnreadyRooms
 			}
 			t := task{kind: kind, about: room.ID}
-			if l.Problem == Unconfirmed {
+			if l.Problem == ListingUnconfirmed {
 				t.due = startOf(room.Lapses)
 			}
 			r.add(t, func() text { return r.listingText(l.Problem, room) })
@@ -49,12 +49,12 @@ func (r *reader) findListingTasks() {
 	}
 }
 
-func (r *reader) listingText(problem Problem, room Listing) text {
+func (r *reader) listingText(problem ListingProblem, room Listing) text {
 	name := quoted(r.RoomTitle(room.ID))
 	switch problem {
-	case Incomplete:
+	case ListingIncomplete:
 		return text{title: "Complete the listing for " + name, detail: cmp.Or(r.nextStepFor(room.ID), r.missingFrom(room.ID), listingAdvice[problem])}
-	case OverCap:
+	case ListingOverCap:
 		t := text{title: fmt.Sprintf("The rent for %s (%s) is over the cap", name, room.Week.Week()), detail: listingAdvice[problem]}
 		if policy, ok := r.sys.CapOn(r.today); ok {
 			most, _ := policy.LimitWith(room.Area, room.Included)
@@ -107,7 +107,7 @@ func (r *reader) findExpiringChecks() {
 				t.detail = "A guest is living there, so the gas or electrical check needs to be renewed now."
 			}
 			if room.MayChange(r.sys, r.me, r.today) {
-				t.ways = []command.Way{rooms.NewCheckWay(&room)}
+				t.ways = []command.Way{rooms.NewSafetyCheckWay(&room)}
 			} else {
 				t.detail += " Ask the host for the new certificate."
 			}

@@ -13,20 +13,20 @@ import (
 )
 
 func TestAListingThatNeedsAttention(t *testing.T) {
-	listing := func(problem today.Problem, lapses core.Date) func(*home) {
+	listing := func(problem today.ListingProblem, lapses core.Date) func(*home) {
 		own := []today.Listing{{ID: someID, Area: "Guildford", Week: 30000, Lapses: lapses}}
 		return func(h *home) { h.Listings = []today.Listings{{Problem: problem, Own: own}} }
 	}
 	checkHome(t, asSam, homeCases{
-		{"incomplete", listing(today.Incomplete, 0), "Complete the listing"},
-		{"over the cap", listing(today.OverCap, 0), "over the cap … The cap for Guildford is now"},
-		{"about to lapse", listing(today.Unconfirmed, friday+1), "confirm before 16 January"},
-		{"lapsed", listing(today.Unconfirmed, friday), "This room is hidden"},
+		{"incomplete", listing(today.ListingIncomplete, 0), "Complete the listing"},
+		{"over the cap", listing(today.ListingOverCap, 0), "over the cap … The cap for Guildford is now"},
+		{"about to lapse", listing(today.ListingUnconfirmed, friday+1), "confirm before 16 January"},
+		{"lapsed", listing(today.ListingUnconfirmed, friday), "This room is hidden"},
 		{"a check's last day", func(h *home) {
-			h.Checks = []today.Check{{Host: h.sam.Person, Until: friday}}
+			h.Checks = []today.ExpiringCheck{{Host: h.sam.Person, Until: friday}}
 		}, "expires on 15 January … never Ask the host"},
 		{"another host's old check", func(h *home) {
-			h.Checks = []today.Check{{Host: h.maya.Person, Until: friday - 1}}
+			h.Checks = []today.ExpiringCheck{{Host: h.maya.Person, Until: friday - 1}}
 		}, "expired on 14 January … Ask the host"},
 		{"an unfinished offer", func(h *home) { h.Unfinished = []*core.Room{{ID: someID}} }, "Finish your offer"},
 		{"a live room is no longer an offer", func(h *home) { h.Unfinished = []*core.Room{h.w.Room(h.sam.Room())} }, nothing},
@@ -82,7 +82,7 @@ func TestWhatACoordinatorHearsAboutRents(t *testing.T) {
 func TestAnExpiredCheckIsUrgentWhileAGuestLivesThere(t *testing.T) {
 	start := func(h *home) {
 		h.query.Urgent = true
-		h.Checks = []today.Check{{Host: h.sam.Person, Until: friday - 1, Occupied: true}}
+		h.Checks = []today.ExpiringCheck{{Host: h.sam.Person, Until: friday - 1, Occupied: true}}
 	}
 	checkHome(t, start, homeCases{
 		{"the lead", asIs, "A guest is living there … Ask the host"},

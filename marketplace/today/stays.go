@@ -51,7 +51,7 @@ func (r *reader) findStayTasks(b booking) {
 }
 
 func daysOf(b *Booking) bookings.StayDays {
-	return bookings.DaysOf(&bookings.BookingRow{State: b.State, Dates: b.Dates, ArrivedOn: b.ArrivedOn, LeftOn: b.LeftOn}, b.Dues)
+	return bookings.StayDaysOfRow(&bookings.BookingRow{State: b.State, Dates: b.Dates, ArrivedOn: b.ArrivedOn, LeftOn: b.LeftOn}, b.Dues)
 }
 
 // addArrival asks about the day on which the guests probably came, once it has come. Its age counts from their first paid night.
@@ -117,8 +117,8 @@ const taskDisputed core.TaskKind = "stay_records_differ"
 func (r *reader) addDispute(b booking) {
 	r.addForBooking(b, taskDisputed, 0, func(row bookings.BookingRow) text {
 		t := text{title: fmt.Sprintf("Check when %s stayed at %s", row.AllGuests(), row.RoomTitle)}
-		if _, whole := r.Booking(b.ID); whole != nil && bookings.BookingDispute(whole) != nil {
-			d := bookings.BookingDispute(whole)
+		if _, whole := r.Booking(b.ID); whole != nil && bookings.DisputeOf(whole) != nil {
+			d := bookings.DisputeOf(whole)
 			t.detail = d.Words(r.nameOf(d.By)) + " Find out what happened, then record it."
 			t.ways = d.Ways
 		}
@@ -163,7 +163,7 @@ func (r *reader) findRightToRent(b booking) {
 		if room == nil {
 			return
 		}
-		check := bookings.RoomRightToRent(room, whole, r.now)
+		check := bookings.RightToRentOf(room, whole, r.now)
 		if due = check.DueBy; !check.Due {
 			return
 		}
@@ -204,7 +204,7 @@ func (r *reader) rightToRentText(row bookings.BookingRow) text {
 	if !b.OldestCheck().IsZero() {
 		again = " again"
 	}
-	check, adults := bookings.RoomRightToRent(room, b, r.now), bookings.AdultChecks(b, r.today)
+	check, adults := bookings.RightToRentOf(room, b, r.now), bookings.AdultChecks(b, r.today)
 	next := slices.IndexFunc(adults, func(c bookings.AdultCheck) bool { return c.DueBy == check.DueBy })
 	if next >= 0 && len(b.Dues) > 1 && len(names) == len(b.Facts.People) { // sharers can have different days
 		row.Guest = b.AdultName(adults[next].Adult, names)

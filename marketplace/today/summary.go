@@ -10,7 +10,6 @@ import (
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/guests"
-	"settle.example/settle/marketplace/query"
 )
 
 // Summary is a person's tasks on one screen.
@@ -259,7 +258,7 @@ func (r *reader) summarise() Summary {
 		Lines: r.listLines(first, urgent), Arriving: len(r.rows.Landings), OlderNews: r.olderNews,
 	}
 	s.Coming, s.ComingLater = r.listComing()
-	s.NotYet, s.Old = countQuiet(r.quiet, query.QuietNotYet), countQuiet(r.quiet, query.QuietOld)
+	s.NotYet, s.Old = countQuiet(r.quiet, command.QuietNotYet), countQuiet(r.quiet, command.QuietOld)
 	for _, t := range first {
 		if t.landing {
 			s.ArrivingShown++

@@ -213,7 +213,7 @@ func AgendaOf(src Source, rows *Rows, q Query) Agenda {
 		a.Title = kinds[q.Kind].Headline(peopleWithSteps(listed, true))
 	}
 	if q.Unheard {
-		a.Title = UnheardHeadline(len(listed))
+		a.Title = unheardHeadline(len(listed))
 	}
 	if !q.Every && !q.Urgent && len(rows.OtherLeads) == 0 {
 		listed = shareSteps(listed)
@@ -307,7 +307,7 @@ type task struct {
 	apart   bool               // today's list shows it even if its person has another task there
 	own     bool               // a request for the reader's own room or help
 	bed     arrivals.Provision // for TaskPlaceArrival: as in the grid's Bed column
-	outing  waiting.Key
+	outing  waiting.OutingKey
 	others  *[]core.ID // the outing's other pairings, which are found later
 	rank    int
 	found   int // its place before ranking, which settles ties
@@ -331,7 +331,7 @@ type task struct {
 // text is what a task says and offers.
 type text struct {
 	title, detail, also string
-	short               command.Short
+	short               command.ShortWords
 	why                 string // see [command.Task.Why]
 	ways                []command.Way
 	answers             []command.Way // further ways, for the request that it covers

@@ -7,7 +7,6 @@ import (
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/guests"
-	"settle.example/settle/marketplace/members"
 )
 
 // Commitment is the time that one pairing takes from its volunteer.
@@ -32,7 +31,7 @@ func CommitmentFor(a *core.Arrival, kind core.OfferKind, at, asked core.Instant)
 	case kind == core.OfferPickup && core.MayLackTime(at): // the driver has to keep the whole day free
 		c.Span = core.Span{core.LandsFrom(at), core.StartOf(at.Date() + 1)}
 	case kind.OneOff():
-		c.Span = core.Span{at, at + guests.Clash}
+		c.Span = core.Span{at, at + guests.PairingsApart}
 	case kind == core.OfferBuddy, kind == core.OfferHousing: // these end without anyone saying so
 		c.Span = core.Span{core.StartOf(begins), core.StartOf(begins + BuddyDays)}
 	default:
@@ -155,7 +154,7 @@ func (w *Volunteer) Accepted(except core.ID) []Commitment {
 
 // clashOf checks a pairing against all that its volunteer has accepted.
 func clashOf(v command.View, o *core.Offer, p *core.Pairing) (Clash, *Volunteer, error) {
-	w, err := volunteer(v, o)
+	w, err := volunteerOfOffer(v, o)
 	if err != nil {
 		return NoClash, nil, err
 	}
@@ -205,115 +204,7 @@ func placeFilled(v command.View, o *core.Offer, p *core.Pairing) (bool, error) {
 	return false, nil
 }
 
-// Duties returns what this device must write for the volunteer: answers to consents, and withdrawals over their limit.
-func (w *Volunteer) Duties(v command.View) (due []core.Draft, err error) {
-	if due = w.withdrawExcess(v); len(due) > 0 {
-		return due, nil
-	}
-	held := w.Accepted(core.ID{})
-	for _, o := range w.Offers {
-		if o.Keeper != v.Actor().Device || !o.Kept.Begun || o.NeedsNewer {
-			due = append(due, w.declineForNode(v, o, held)...)
-			continue
-		}
-		if leaving, _ := NodeDue(v, o); len(leaving) > 0 { // the offer's own duties report an error
-			continue // the next keeper answers
-		}
-		answers, err := w.answerConsents(v, o, &held)
-		if err != nil {
-			return nil, err
-		}
-		due = append(due, answers...)
-	}
-	return due, nil
-}
-
-// answerConsents turns what was accepted on other computers into the keeper's answers, and adds to held.
-func (w *Volunteer) answerConsents(v command.View, o *core.Offer, held *[]Commitment) (answers []core.Draft, err error) {
-	freed, accepted := FreeEnded(o), 0
-	for _, c := range w.Commitments {
-		p := o.Pairing(c.Pairing)
-		if p == nil || c.Accepted || p.ConsentAt.IsZero() || !p.Claim.IsZero() {
-			continue
-		}
-		if w.ClashWith(o, &c, *held) != NoClash {
-			answers = append(answers, core.Draft{Subject: o.ID, Fact: &core.PairingAnswered{Pairing: p.ID, Reason: core.ReasonTooBusy}})
-			continue
-		}
-		*held, accepted = append(*held, c), accepted+1
-		answers = append(answers, core.Draft{Subject: o.ID, Fact: &core.PairingAnswered{Pairing: p.ID, Accept: true}})
-	}
-	switch {
-	case !o.MayChange(v.System(), v.Actor(), core.DateOf(v.Now())): // such a keeper can only fill free slots
-		answers = slices.DeleteFunc(answers, func(d core.Draft) bool { return !d.Fact.(*core.PairingAnswered).Accept })
-		return answers[:min(accepted, max(o.Facts.Capacity-o.Holds, 0))], nil
-	case accepted == 0:
-		return answers, nil
-	}
-	raised, err := Raise(v, o, len(freed)-accepted+1)
-	if command.IsRefusal(err) {
-		return nil, nil
-	}
-	return slices.Concat(freed, raised, answers), err
-}
-
-// withdrawExcess undoes an acceptance that was made without knowing of an earlier one, or of the limit. Each offer has
-// its own keeper, so that can happen offline or on an older version. Help that has begun, or is about to, is left alone.
-func (w *Volunteer) withdrawExcess(v command.View) (due []core.Draft) {
-	me, now := v.Actor(), core.InstantOf(v.Now())
-	keeps := slices.ContainsFunc(w.Offers, func(o *core.Offer) bool { return o.Keeper == me.Device })
-	if w.Limit == 0 || !keeps && me.Device != w.described.Ref.Device {
-		return nil
-	}
-	pairing := func(c Commitment) *core.Pairing { return w.offer(c.Offer).Pairing(c.Pairing) }
-	accepted := w.Accepted(core.ID{})
-	slices.SortStableFunc(accepted, func(x, y Commitment) int { return cmp.Compare(pairing(x).Accepted, pairing(y).Accepted) })
-	var held []Commitment
-	for _, c := range accepted {
-		o, p := w.offer(c.Offer), pairing(c)
-		movedSince := func(h Commitment) bool { return h.changed >= p.AnsweredAt }
-		imminent := c.Kind.OneOff() && c.Span.From < now+command.CallUrgent*24*command.CallHour
-		if p.Accepted < w.described.Clock || imminent || len(p.Contacts) > 0 || movedSince(c) || !o.MayChange(v.System(), me, now.Date()) ||
-			w.ClashWith(o, &c, slices.DeleteFunc(slices.Clone(held), movedSince)) != ClashLimit {
-			held = append(held, c)
-			continue
-		}
-		due = append(due, core.Draft{Subject: o.ID, Fact: &core.PairingTakenBack{Pairing: p.ID, Reason: core.ReasonTooBusy}}, note(o, p, core.NoteOverLimit))
-	}
-	return due
-}
-
-// NodeDue hands an offer to a node when that is due, or to a computer that may free its slots once they are used up.
-func NodeDue(v command.View, o *core.Offer) (due []core.Draft, err error) {
-	sys, me, today := v.System(), v.Actor(), core.DateOf(v.Now())
-	hand := func(to core.DeviceID) core.Draft {
-		return core.Draft{Subject: o.ID, Fact: &core.OfferHanded{To: to, Ends: o.Kept.Opened, Last: o.Kept.Last}}
-	}
-	keeps, mayFree := o.Keeper == me.Device && o.Kept.Begun, o.MayChange(sys, me, today)
-	usedUp := o.Holds >= members.SlotsBeforeFreeing && len(FreeEnded(o)) > core.MaxCapacity-members.SlotsBeforeFreeing
-	if usedUp && keeps && !mayFree {
-		if other, member := sys.ActorOf(o.ConsentedOn); member && o.MayChange(sys, other, today) {
-			return []core.Draft{hand(other.Device)}, nil
-		}
-	}
-	to, ok := members.NodeToHandTo(v, &o.Kept, o.Facts.Org, usedUp && mayFree)
-	if !ok || o.NeedsNewer || o.State == core.OfferClosed || !slices.Contains(sys.Ready, to) {
-		return nil, nil
-	}
-	if keeps && mayFree {
-		if due, err = openAllSlots(v, o); command.IsRefusal(err) {
-			return nil, nil
-		}
-	}
-	return append(due, hand(to)), err
-}
-
-func openAllSlots(v command.View, o *core.Offer) ([]core.Draft, error) {
-	if o.Facts.Capacity == core.MaxCapacity {
-		return FreeEnded(o), nil
-	}
-	facts := o.Facts.Clone()
-	facts.Capacity = core.MaxCapacity
-	raised, err := ChangeOffer{Offer: o.ID, Facts: facts}.Decide(v)
-	return slices.Concat(FreeEnded(o), raised, []core.Draft{{Fact: &core.OfferLimited{Offer: o.ID}}}), err
-}
+// A node needs no lead's role, but then the fold only lets it fill free slots. So an offer goes to the node with the
+// greatest capacity, and the node keeps to Means. When most slots are used up, it lends the offer to a computer that can
+// free them.
+const slotsBeforeFreeing = core.MaxCapacity * 4 / 5

@@ -1,35 +1,15 @@
 package volunteers
 
 import (
-	"cmp"
-	"reflect"
 	"strings"
 
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/guests"
-	"settle.example/settle/marketplace/members"
 )
 
 // BuddyDays is the minimum time between the starts of two newcomers who share a buddy's slot: twelve weeks.
 const BuddyDays = 12 * 7
-
-// FullFor reports whether the volunteer has no room for a pairing.
-func FullFor(v command.View, o *core.Offer, p *core.Pairing) bool {
-	clash, _, err := clashOf(v, o, p)
-	return err != nil || clash != NoClash
-}
-
-// Raise makes room for an acceptance that does not overlap the others. The fold counts all held slots regardless of
-// time, so if they are full the keeper first raises the capacity to the maximum. Means keeps the real number.
-func Raise(v command.View, o *core.Offer, freed int) ([]core.Draft, error) {
-	if o.Holds-freed < o.Facts.Capacity {
-		return nil, nil
-	}
-	facts := o.Facts.Clone()
-	facts.Capacity = core.MaxCapacity
-	return ChangeOffer{Offer: o.ID, Facts: facts}.Decide(v)
-}
 
 // OfferFilter restricts a list of offers.
 type OfferFilter struct {
@@ -61,10 +41,10 @@ type OfferRow struct {
 	Mine      bool
 }
 
-// HideContacts does as [Words] does, except for those who may change the offer. It may be their only note of a number.
+// HideContacts does as [OfferWords] does, except for those who may change the offer. It may be their only note of a number.
 func (r *OfferRow) HideContacts() {
 	if !r.Mine {
-		r.Title, r.Note = guests.Hide(r.Title), guests.Hide(r.Note)
+		r.Title, r.Note = guests.HideContacts(r.Title), guests.HideContacts(r.Note)
 	}
 }
 
@@ -92,7 +72,7 @@ func (c MakeOffer) Decide(v command.View) ([]core.Draft, error) {
 	if c.Facts.Org == "" {
 		c.Facts.Org = actor.Org
 	}
-	facts, err := check(v, c.Facts)
+	facts, err := checkOfferFacts(v, c.Facts)
 	if err != nil {
 		return nil, err
 	}
@@ -124,7 +104,7 @@ type ChangeOffer struct {
 
 // Decide implements [command.Command].
 func (c ChangeOffer) Decide(v command.View) ([]core.Draft, error) {
-	o, err := MayChangeOffer(v, c.Offer)
+	o, err := OfferToChange(v, c.Offer)
 	if err != nil {
 		return nil, err
 	}
@@ -138,7 +118,7 @@ func (c ChangeOffer) Decide(v command.View) ([]core.Draft, error) {
 	if c.Facts.Org == "" {
 		c.Facts.Org = o.Facts.Org
 	}
-	facts, err := check(v, c.Facts)
+	facts, err := checkOfferFacts(v, c.Facts)
 	if err != nil {
 		return nil, err
 	}
@@ -153,7 +133,7 @@ func (c ChangeOffer) Decide(v command.View) ([]core.Draft, error) {
 		return nil, core.Errorf(core.Refused, "This offer is managed on another computer. Use that computer to change how many "+
 			"people the volunteer can help.").On("capacity")
 	}
-	old, err := Words(o, v.Text)
+	old, err := OfferWords(o, v.Text)
 	if err != nil {
 		return nil, err
 	}
@@ -184,7 +164,7 @@ type MoveOffer struct {
 
 // Decide implements [command.Command].
 func (c MoveOffer) Decide(v command.View) ([]core.Draft, error) {
-	o, err := MayChangeOffer(v, c.Offer)
+	o, err := OfferToChange(v, c.Offer)
 	if err != nil {
 		return nil, err
 	}
@@ -197,8 +177,8 @@ func (c MoveOffer) Decide(v command.View) ([]core.Draft, error) {
 	return []core.Draft{{Subject: o.ID, Fact: &core.OfferMoved{To: c.To}}}, nil
 }
 
-// MayChangeOffer returns an offer if the actor may change it.
-func MayChangeOffer(v command.View, id core.ID) (*core.Offer, error) {
+// OfferToChange returns an offer if the actor may change it.
+func OfferToChange(v command.View, id core.ID) (*core.Offer, error) {
 	o, err := v.Offer(id)
 	if err != nil {
 		return nil, err
@@ -216,7 +196,7 @@ func offerText(kind core.OfferKind, title, note string) (map[core.Field]string, 
 		return nil, err
 	}
 	for field, typed := range text {
-		text[field] = guests.Hide(typed)
+		text[field] = guests.HideContacts(typed)
 	}
 	if text[core.FieldTitle] == "" {
 		text[core.FieldTitle] = kind.Label()
@@ -224,15 +204,15 @@ func offerText(kind core.OfferKind, title, note string) (map[core.Field]string, 
 	return text, nil
 }
 
-// check validates the user's input and returns it normalised.
-func check(v command.View, f core.OfferFacts) (core.OfferFacts, error) {
+// checkOfferFacts validates the user's input and returns it normalised.
+func checkOfferFacts(v command.View, f core.OfferFacts) (core.OfferFacts, error) {
 	c := f.Clone()
 	for _, codes := range [][]string{c.Outcodes, c.Airports} {
 		for i := range codes {
 			codes[i] = strings.ToUpper(strings.TrimSpace(codes[i]))
 		}
 	}
-	if err := command.KnownOrg(v.System(), c.Org); err != nil {
+	if err := command.CheckOrg(v.System(), c.Org); err != nil {
 		return c, err
 	}
 	if v.System().Persons[c.Volunteer] == nil {
@@ -247,9 +227,9 @@ func check(v command.View, f core.OfferFacts) (core.OfferFacts, error) {
 		return c, core.Errorf(core.Invalid, "The last day (%s) must be the same as or after the first day (%s).", c.Until.Long(), c.From.Long()).On("until")
 	case !core.ValidLanguages(c.Languages):
 		return c, core.Errorf(core.Invalid, "Enter up to %d language codes, like “en” for English or “yo” for Yoruba.", core.MaxLanguages).On("languages")
-	case !core.ValidCodes(c.Outcodes):
+	case !core.ValidPlaceCodes(c.Outcodes):
 		return c, core.Errorf(core.Invalid, "Enter up to %d areas. Use the first part of each postcode, like GU2.", core.MaxPlaces).On("outcodes")
-	case !core.ValidCodes(c.Airports):
+	case !core.ValidPlaceCodes(c.Airports):
 		return c, core.Errorf(core.Invalid, "Enter up to %d airport codes, like LHR.", core.MaxPlaces).On("airports")
 	case !c.Kind.Known() || c.Days > 0x7f:
 		return c, core.Errorf(core.Invalid, "Install the latest version of Settle to offer this type of help.").On("kind")
@@ -257,45 +237,12 @@ func check(v command.View, f core.OfferFacts) (core.OfferFacts, error) {
 	return c, nil
 }
 
-// ImportUndone reports whether the actor undid the offer's import: it is closed, and they wrote all its entries.
-func ImportUndone(v command.View, o *core.Offer) (bool, error) {
-	if o.State != core.OfferClosed || o.Facts.Volunteer == v.Actor().Person {
-		return false, nil
+// OfferWords returns the offer's title and note. It leaves out the contact details that earlier releases saved in them.
+func OfferWords(o *core.Offer, text func(core.Ref) (map[core.Field]string, error)) (map[core.Field]string, error) {
+	saved, err := core.GatherFields(o.Text, o.Merged.Value().Apart, text)
+	words := make(map[core.Field]string, len(saved))
+	for field, typed := range saved {
+		words[field] = guests.HideContacts(typed)
 	}
-	past, err := command.PastOf(v)
-	if err != nil {
-		return false, err
-	}
-	entries, err := past.History(o.ID)
-	for _, e := range members.WithoutHandOvers(entries) {
-		if d := v.System().Devices[e.Ref.Device]; d == nil || d.Person != v.Actor().Person {
-			return false, err
-		}
-	}
-	return true, err
-}
-
-// Over fills the empty fields of f from old.
-func Over(f *core.OfferFacts, old *core.OfferFacts) core.OfferFacts {
-	next := f.Clone()
-	next.Org, next.Capacity = cmp.Or(f.Org, old.Org), cmp.Or(f.Capacity, old.Capacity)
-	next.Days, next.From, next.Until = cmp.Or(f.Days, old.Days), cmp.Or(f.From, old.From), cmp.Or(f.Until, old.Until)
-	for _, list := range []struct{ new, old *[]string }{
-		{&next.Languages, &old.Languages}, {&next.Outcodes, &old.Outcodes}, {&next.Airports, &old.Airports},
-	} {
-		if len(*list.new) == 0 {
-			*list.new = *list.old
-		}
-	}
-	return next
-}
-
-func Equal(f *core.OfferFacts, o *core.OfferFacts) bool {
-	a, b := f.Clone(), o.Clone()
-	for _, list := range []*[]string{&a.Languages, &b.Languages, &a.Outcodes, &b.Outcodes, &a.Airports, &b.Airports} {
-		if len(*list) == 0 {
-			*list = nil
-		}
-	}
-	return reflect.DeepEqual(a, b)
+	return words, err
 }

@@ -15,7 +15,7 @@ import (
 )
 
 func TestOfferIsHandedOn(t *testing.T) {
-	s := newWelcome(t, fixture.Buddy(2))
+	s := newWelcome(t, fixture.AsBuddy(2))
 	laptop := s.volunteer.Second()
 	first, second := s.lead.Ask(s.offer, s.arrival), s.lead.Ask(s.offer, s.lead.Arrival())
 	s.volunteer.Do(volunteers.AnswerPairing{Pairing: first, Accept: true})
@@ -27,7 +27,7 @@ func TestOfferIsHandedOn(t *testing.T) {
 	expect.Equal(t, o.Kept.Begun, true)
 	expect.Equal(t, s.Pairing(first).Held, true)
 	_, err := s.volunteer.Try(volunteers.AnswerPairing{Pairing: second, Accept: true})
-	fixture.Sentence(t, err, core.Refused, "Another computer manages")
+	fixture.ExpectError(t, err, core.Refused, "Another computer manages")
 	s.Later()
 	laptop.Do(volunteers.AnswerPairing{Pairing: second, Accept: true})
 	if s.Offer(s.offer).Taken() != 2 {
@@ -43,18 +43,18 @@ func TestOfferIsHandedOn(t *testing.T) {
 }
 
 func TestWhoHandsAnOfferOn(t *testing.T) {
-	s := newWelcome(t, fixture.Buddy(1))
+	s := newWelcome(t, fixture.AsBuddy(1))
 	node := s.Join("RA2's node", "RA2", core.RoleLead)
 	_, err := s.lead.Try(volunteers.HandOffer{Offer: s.offer, To: s.lead.ID})
-	fixture.Sentence(t, err, core.NotAllowed, "This offer is managed on someone else's computer")
+	fixture.ExpectError(t, err, core.NotAllowed, "This offer is managed on someone else's computer")
 	_, err = s.volunteer.Try(volunteers.HandOffer{Offer: s.offer, To: s.lead.ID})
-	fixture.Sentence(t, err, core.Refused, "or someone at Royal Surrey NHS Foundation Trust")
+	fixture.ExpectError(t, err, core.Refused, "or someone at Royal Surrey NHS Foundation Trust")
 	_, err = s.volunteer.Try(volunteers.HandOffer{Offer: s.offer, To: s.volunteer.ID})
-	fixture.Sentence(t, err, core.Refused, "already manages this offer")
+	fixture.ExpectError(t, err, core.Refused, "already manages this offer")
 	_, err = s.volunteer.Try(volunteers.HandOffer{Offer: s.offer, To: core.DeviceID{9}})
-	fixture.Sentence(t, err, core.NotFound, "has not joined, or has been removed")
+	fixture.ExpectError(t, err, core.NotFound, "has not joined, or has been removed")
 	_, err = s.volunteer.Try(volunteers.TakeOffer{Offer: s.offer})
-	fixture.Sentence(t, err, core.NotAllowed, "Only a Settle registrar")
+	fixture.ExpectError(t, err, core.NotAllowed, "Only a Settle registrar")
 	s.volunteer.Do(volunteers.HandOffer{Offer: s.offer, To: node.ID})
 	node.Do(volunteers.HandOffer{Offer: s.offer, To: s.volunteer.ID}) // back to whose offer it is
 	opened := s.Offer(s.offer).Kept.Opened
@@ -86,7 +86,7 @@ func TestALostKeeperTurnsUp(t *testing.T) {
 		{"revoked from before it", false, false, true, core.PairingAsked},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			s := newWelcome(t, fixture.Buddy(1))
+			s := newWelcome(t, fixture.AsBuddy(1))
 			laptop := s.volunteer.Second()
 			first, second := s.lead.Ask(s.offer, s.arrival), s.lead.Ask(s.offer, s.lead.Arrival())
 			seen := s.volunteer.View().Head(s.volunteer.ID)
@@ -119,7 +119,7 @@ func TestALostKeeperTurnsUp(t *testing.T) {
 }
 
 func TestAClaimIsNotAnsweredByHand(t *testing.T) {
-	s := newWelcome(t, fixture.Buddy(1))
+	s := newWelcome(t, fixture.AsBuddy(1))
 	laptop := s.volunteer.Second()
 	p := s.lead.Ask(s.offer, s.arrival)
 	s.volunteer.Offline()
@@ -132,7 +132,7 @@ func TestAClaimIsNotAnsweredByHand(t *testing.T) {
 	expect.Equal(t, got.Claim.IsZero(), false)
 	expect.Equal(t, got.StateAt(s.Instant()+100*86400), core.PairingAsked)
 	_, err := s.volunteer.Try(volunteers.AnswerPairing{Pairing: p})
-	fixture.Sentence(t, err, core.Refused, "already been accepted on another computer")
+	fixture.ExpectError(t, err, core.Refused, "already been accepted on another computer")
 	laptop.Online()
 	if got := s.Pairing(p); got.State != core.PairingAccepted {
 		t.Errorf("with the keeper back it is %v", got.State)
@@ -145,7 +145,7 @@ func TestAClaimIsNotAnsweredByHand(t *testing.T) {
 func TestNeverBeyondCapacityInAnyEpoch(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		most := rapid.IntRange(1, 3).Draw(t, "capacity")
-		s := newWelcome(t, fixture.Buddy(most))
+		s := newWelcome(t, fixture.AsBuddy(most))
 		laptop, node := s.volunteer.Second(), s.Join("Ann Lee", "RA2", core.RoleLead|core.RoleRegistrar)
 		devices := []*markettest.Device{s.volunteer, laptop, node, s.Founder}
 		pairings := []core.ID{{9}}

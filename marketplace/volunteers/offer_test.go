@@ -99,7 +99,7 @@ func TestDeadlineOfAQuestion(t *testing.T) {
 		t.Errorf("it says %v", err)
 	}
 	late := s.volunteer.Write(core.Draft{Subject: s.offer, Fact: &core.PairingAnswered{Pairing: p, Accept: true}})[0]
-	if got := fixture.SystemVerdict(s.World, s.offer, late); got != "late" {
+	if got := fixture.WhyNotInEffect(s.World, s.offer, late); got != "late" {
 		t.Errorf("a yes that is too late is %q", got)
 	}
 }
@@ -160,7 +160,7 @@ func TestAskIsRefused(t *testing.T) {
 }
 
 func TestBuddyLogsContacts(t *testing.T) {
-	s := newWelcome(t, fixture.Buddy(2))
+	s := newWelcome(t, fixture.AsBuddy(2))
 	p := s.lead.Ask(s.offer, s.arrival)
 	s.volunteer.Do(volunteers.AnswerPairing{Pairing: p, Accept: true})
 	s.volunteer.Do(volunteers.LogContact{Pairing: p, How: core.ContactCall})
@@ -199,7 +199,7 @@ func TestLeadTakesBack(t *testing.T) {
 }
 
 func TestCapacityIsKeptByOneDevice(t *testing.T) {
-	s := newWelcome(t, fixture.Buddy(1))
+	s := newWelcome(t, fixture.AsBuddy(1))
 	laptop := s.volunteer.Second()
 	p := s.lead.Ask(s.offer, s.arrival)
 	if _, err := laptop.Try(volunteers.AnswerPairing{Pairing: p, Accept: true}); err == nil || err.Error() != "Another computer manages this offer. Accept the request on that computer, or transfer the offer to this computer first." {
@@ -216,11 +216,11 @@ func TestCapacityIsKeptByOneDevice(t *testing.T) {
 	} {
 		by := map[string]*markettest.Device{"not_keeper": laptop, "not_allowed": s.lead}[want]
 		ref := by.Write(core.Draft{Subject: s.offer, Fact: fact})[0]
-		got := fixture.SystemVerdict(s.World, s.offer, ref)
+		got := fixture.WhyNotInEffect(s.World, s.offer, ref)
 		expect.Equal(t, got, want, fact)
 	}
 	wider := laptop.Write(core.Draft{Subject: s.offer, Fact: &core.OfferChanged{Facts: facts}})[0]
-	if got := fixture.SystemVerdict(s.World, s.offer, wider); got != "not_keeper" {
+	if got := fixture.WhyNotInEffect(s.World, s.offer, wider); got != "not_keeper" {
 		t.Errorf("a capacity from another device is %q", got)
 	}
 	laptop.Do(volunteers.AnswerPairing{Pairing: p, Reason: core.ReasonTooBusy})
@@ -266,7 +266,7 @@ func markettestToday() core.Date { return core.DateOf(markettest.Start) }
 func TestNeverBeyondCapacity(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		most := rapid.IntRange(1, 3).Draw(t, "capacity")
-		s := newWelcome(t, fixture.Buddy(most))
+		s := newWelcome(t, fixture.AsBuddy(most))
 		laptop, other := s.volunteer.Second(), s.Join("Ann Lee", "RTP", core.RoleLead|core.RoleVolunteer)
 		devices := []*markettest.Device{s.volunteer, laptop, other, s.lead}
 		pairings := []core.ID{{9}}

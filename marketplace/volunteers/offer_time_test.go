@@ -30,14 +30,14 @@ func TestAPickupTakesNoOtherDay(t *testing.T) {
 	first, soon, later := ask(lands(10, 0)), ask(lands(10, 3)), ask(lands(40, 0))
 	driver.Do(volunteers.AnswerPairing{Pairing: first, Accept: true})
 	_, err := driver.Try(volunteers.AnswerPairing{Pairing: soon, Accept: true})
-	fixture.Sentence(t, err, core.Refused, "than your offer allows (1 at a time)")
+	fixture.ExpectError(t, err, core.Refused, "than your offer allows (1 at a time)")
 	driver.Do(volunteers.AnswerPairing{Pairing: later, Accept: true})
 	o := w.Offer(offer)
 	if o.Taken() != 2 || o.Means != 1 || o.StateAt(w.Instant()) != core.OfferOpen {
 		t.Errorf("%d are taken of %d, and the offer is %v", o.Taken(), o.Means, o.StateAt(w.Instant()))
 	}
 	_, err = w.Founder.Try(volunteers.AskVolunteer{Offer: offer, Arrival: lands(40, 2)})
-	fixture.Sentence(t, err, core.Refused, "someone at about that time")
+	fixture.ExpectError(t, err, core.Refused, "someone at about that time")
 	driver.Do(volunteers.ChangeOffer{Offer: offer, Facts: core.OfferFacts{Capacity: 1, Airports: []string{"LHR"}, Volunteer: driver.Person}})
 	ask(lands(60, 0))
 	expect.Len(t, w.Verdicts(offer), 0)

@@ -97,7 +97,7 @@ func (p *PairingRow) Details() (all []string) {
 			add("travelling with family, needs at least ", core.Count(p.Party, "seat"))
 		}
 	}
-	for _, l := range guests.Colleague.Lines(p.Phone, p.Email, p.ContactBy) {
+	for _, l := range guests.ColleagueNoun.Lines(p.Phone, p.Email, p.ContactBy) {
 		all = append(all, l.String())
 	}
 	add("note: ", p.Note)

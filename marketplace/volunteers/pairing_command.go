@@ -8,8 +8,6 @@ import (
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/guests"
-	"settle.example/settle/marketplace/members"
-	"settle.example/settle/marketplace/rooms"
 )
 
 // PairingKept is how long after a pairing was asked for the names in it are kept, in days.
@@ -84,14 +82,14 @@ func (c AskVolunteer) request(v command.View) ([]core.Draft, error) {
 	if err != nil {
 		return nil, err
 	}
-	fields, _, err := members.ForVolunteer(v, a, note)
+	fields, _, err := BriefFields(v, a, note)
 	if err == nil {
 		err = AddVolunteerDetails(v, a, o.Facts.Kind, fields, nil)
 	}
 	if err != nil {
 		return nil, err
 	}
-	private := members.Sealed(o, a.Facts.Org, fields)
+	private := SealForPairing(o, a.Facts.Org, fields)
 	if o.Facts.Kind == core.OfferPickup {
 		private.Text = map[core.Field]string{guests.FieldLandings: guests.LandingLine(a.ID, &a.Facts)}
 	}
@@ -122,12 +120,12 @@ func (c AskVolunteer) deadline(a *core.Arrival, kind core.OfferKind, now time.Ti
 
 // fits checks that the volunteer can be asked.
 func (c AskVolunteer) fits(v command.View, o *core.Offer, a *core.Arrival) error {
-	o = without(o, c.Instead)
-	w, err := volunteer(v, o)
+	o = withoutPairing(o, c.Instead)
+	w, err := volunteerOfOffer(v, o)
 	if err != nil {
 		return err
 	}
-	h, err := c.Helping(v, o, a, w)
+	h, err := c.helping(v, o, a, w)
 	if err != nil {
 		return err
 	}
@@ -140,7 +138,7 @@ func (c AskVolunteer) checkRequest(v command.View, o *core.Offer, a *core.Arriva
 	now, kind := core.InstantOf(v.Now()), o.Facts.Kind
 	for _, p := range o.Pairings {
 		if s := p.StateAt(now); p.Facts.Arrival == c.Arrival && (s == core.PairingAsked || s == core.PairingAccepted) {
-			return command.Offering(v, core.Errorf(core.Refused, "This volunteer has already been asked to help this person. Wait for their answer or withdraw the request."), takingBack(p, core.ReasonPlansChanged))
+			return command.AttachWay(v, core.Errorf(core.Refused, "This volunteer has already been asked to help this person. Wait for their answer or withdraw the request."), takingBack(p, core.ReasonPlansChanged))
 		}
 	}
 	switch {
@@ -152,8 +150,8 @@ func (c AskVolunteer) checkRequest(v command.View, o *core.Offer, a *core.Arriva
 	return nil
 }
 
-// Helping reads what the rule needs besides the volunteer.
-func (c AskVolunteer) Helping(v command.View, o *core.Offer, a *core.Arrival, w *Volunteer) (*Helping, error) {
+// helping reads what the rule needs besides the volunteer.
+func (c AskVolunteer) helping(v command.View, o *core.Offer, a *core.Arrival, w *Volunteer) (*Helping, error) {
 	now := core.InstantOf(v.Now())
 	wanted := CommitmentFor(a, o.Facts.Kind, c.At, now)
 	if wanted.Kind == core.OfferPickup {
@@ -171,8 +169,8 @@ func (c AskVolunteer) Helping(v command.View, o *core.Offer, a *core.Arrival, w 
 	}, err
 }
 
-// without returns the offer as if a pairing were over.
-func without(o *core.Offer, pairing core.ID) *core.Offer {
+// withoutPairing returns the offer as if a pairing were over.
+func withoutPairing(o *core.Offer, pairing core.ID) *core.Offer {
 	if o.Pairing(pairing) == nil {
 		return o
 	}
@@ -184,99 +182,6 @@ func without(o *core.Offer, pairing core.ID) *core.Offer {
 // dayOf returns the date's day of the week as a set of one.
 func dayOf(d core.Date) core.Weekdays {
 	return 1 << ((int(d.Time().Weekday()) + 6) % 7)
-}
-
-// AnswerPairing accepts or declines a request for the volunteer. Only the offer's keeper can accept, because it
-// enforces the capacity.
-type AnswerPairing struct {
-	Pairing core.ID
-	Accept  bool
-	Reason  core.Reason // for declining
-}
-
-// Decide implements [command.Command].
-func (c AnswerPairing) Decide(v command.View) ([]core.Draft, error) { return c.decide(v, false) }
-
-func (c AnswerPairing) decide(v command.View, mayConsent bool) ([]core.Draft, error) {
-	o, p, err := PairingOf(v, c.Pairing)
-	if err != nil {
-		return nil, err
-	}
-	if !o.MayChange(v.System(), v.Actor(), core.DateOf(v.Now())) {
-		return nil, core.Errorf(core.NotAllowed, "Only the volunteer or a lead at %s can answer this request. Ask %s.",
-			command.OrgLabel(o.Facts.Org), rooms.LeadsToAsk(v, o.Facts.Org))
-	}
-	switch state := p.StateAt(core.InstantOf(v.Now())); state {
-	case core.PairingAsked:
-	case core.PairingExpired:
-		return nil, core.Errorf(core.Refused, "This request expired on %s. You do not need to do anything.", p.Facts.Deadline)
-	default:
-		e := core.Errorf(core.Refused, "This request has already been answered or withdrawn. Its status is “%s”.", state.Label())
-		if c.Accept {
-			return nil, e
-		}
-		return nil, command.Instead(v, e, takingBack(p, c.Reason))
-	}
-	if err := RefuseAnswerFor(v, o.Facts.Volunteer); err != nil {
-		return nil, err
-	}
-	if !p.Claim.IsZero() {
-		return nil, core.Errorf(core.Refused, "This request has already been accepted on another computer. "+
-			"You do not need to do anything. Settle will check that the volunteer is still available.")
-	}
-	answer := core.Draft{Subject: o.ID, Fact: &core.PairingAnswered{Pairing: p.ID, Accept: c.Accept}}
-	if !c.Accept {
-		answer.Fact.(*core.PairingAnswered).Reason = c.Reason
-		return []core.Draft{answer}, nil
-	}
-	if o.Facts.Volunteer != v.Actor().Person { // a lead who records the answer is placing the guest
-		if err := command.RefuseBarred(v, o); err != nil {
-			return nil, err
-		}
-	}
-	if _, active := v.System().ActorOf(o.Keeper); mayConsent && active && o.Keeper != v.Actor().Device {
-		if err := checkRoomFor(v, o, p); err != nil || !p.ConsentAt.IsZero() {
-			return nil, err
-		}
-		return []core.Draft{note(o, p, core.NoteConsent)}, nil
-	}
-	if o.Keeper != v.Actor().Device {
-		return nil, command.Instead(v, core.Errorf(core.Refused, "Another computer manages this offer."),
-			command.Way{Label: "Manage on this computer", Say: "Accept the request on that computer, or transfer the offer to this " +
-				"computer first.", Do: HandOffer{Offer: o.ID, To: v.Actor().Device}},
-			command.Way{Label: "Take over offer", Say: "Accept the request on that computer, or take over the offer first.", Do: TakeOffer{Offer: o.ID}},
-			command.Way{Say: "Accept the request on that computer. If that computer is lost, ask your Settle registrar (who " +
-				"manages access) to take over the offer.", Open: true})
-	}
-	if !o.Kept.Begun {
-		return nil, core.Errorf(core.Refused, "This computer is missing some earlier answers for this offer. "+
-			"Connect to the other computers, then try again.")
-	}
-	freed := FreeEnded(o)
-	if err := checkRoomFor(v, o, p); err != nil {
-		return nil, err
-	}
-	raised, err := Raise(v, o, len(freed))
-	if err != nil {
-		return nil, err
-	}
-	return append(append(freed, raised...), answer), nil
-}
-
-// FreeEnded drafts the keeper's entries that free the slots of pairings which other devices ended.
-func FreeEnded(o *core.Offer) []core.Draft {
-	var drafts []core.Draft
-	for _, p := range o.Pairings {
-		if !p.Held || p.State == core.PairingAccepted {
-			continue
-		}
-		d := core.Draft{Subject: o.ID, Fact: &core.PairingTakenBack{Pairing: p.ID, Reason: p.Reason}}
-		if slices.Contains(o.Facts.Kind.Endings(), p.State) {
-			d.Fact = &core.PairingFinished{Pairing: p.ID, To: p.State, On: p.FinishedOn}
-		}
-		drafts = append(drafts, d)
-	}
-	return drafts
 }
 
 func takingBack(p *core.Pairing, why core.Reason) command.Way {
@@ -321,7 +226,7 @@ func (c FinishPairing) Decide(v command.View) ([]core.Draft, error) {
 	corrects := p.State == core.PairingDone && c.To == core.PairingNotDone
 	switch {
 	case p.State != core.PairingAccepted && !corrects:
-		return nil, command.Instead(v, core.Errorf(core.Refused, "You can only end a match that is in progress. The status of this one is “%s”.", p.StateAt(core.InstantOf(v.Now())).Label()), takingBack(p, core.ReasonOther))
+		return nil, command.SuggestInstead(v, core.Errorf(core.Refused, "You can only end a match that is in progress. The status of this one is “%s”.", p.StateAt(core.InstantOf(v.Now())).Label()), takingBack(p, core.ReasonOther))
 	case !slices.Contains(o.Facts.Kind.Endings(), c.To):
 		return nil, core.Errorf(core.Invalid, "That outcome does not apply to this type of help (%s). Choose %s.", o.Facts.Kind.Label(), labelsOf(o.Facts.Kind.Endings())).On("to")
 	case !c.On.Valid() || c.On > today:
@@ -381,7 +286,7 @@ func (c LogContact) Decide(v command.View) ([]core.Draft, error) {
 		return nil, core.Errorf(core.Refused, "You do not need to record when you were in touch for one-off help (%s). "+
 			"Mark the help as done instead.", o.Facts.Kind.Label())
 	case p.State != core.PairingAccepted && p.State != core.PairingEnded:
-		return nil, command.Instead(v, core.Errorf(core.Refused, "You cannot record that you were in touch, because the volunteer has not accepted the request."), command.Way{Label: "Accept request", Say: "Accept the request first.", Do: AnswerPairing{Pairing: p.ID, Accept: true}})
+		return nil, command.SuggestInstead(v, core.Errorf(core.Refused, "You cannot record that you were in touch, because the volunteer has not accepted the request."), command.Way{Label: "Accept request", Say: "Accept the request first.", Do: AnswerPairing{Pairing: p.ID, Accept: true}})
 	case !c.On.Valid() || c.On > today:
 		return nil, core.Errorf(core.Invalid, "Enter the date you were in touch. It must be today or in the past.").On("on")
 	case c.How > core.ContactMissed:
@@ -417,35 +322,4 @@ func PartyTo(v command.View, id core.ID) (*core.Offer, *core.Pairing, error) {
 		return nil, nil, core.Errorf(core.NotAllowed, "Only the volunteer or a lead at %s can change this request.", command.OrgLabel(p.Facts.GuestOrg))
 	}
 	return o, p, nil
-}
-
-// AnswersInPerson reports whether only the member may accept or decline their requests. While they have no computer
-// their leads may too, or nobody could.
-func AnswersInPerson(v command.View, person core.ID) (bool, error) {
-	if !v.System().Reachable(person) {
-		return false, nil
-	}
-	d, err := members.ContactChoicesOf(v, person)
-	return d.KeepsAnswers(), err
-}
-
-// BarredFromAnswering reports whether the person's choice stops the actor from answering for them.
-func BarredFromAnswering(v command.View, person core.ID) (bool, error) {
-	if person == v.Actor().Person {
-		return false, nil
-	}
-	return AnswersInPerson(v, person)
-}
-
-// RefuseAnswerFor refuses an answer on behalf of someone who answers in person.
-func RefuseAnswerFor(v command.View, person core.ID) error {
-	if barred, err := BarredFromAnswering(v, person); err != nil || !barred {
-		return err
-	}
-	text, err := v.Text(v.System().Persons[person].Name)
-	if err != nil {
-		return err
-	}
-	return core.Errorf(core.NotAllowed, "%s has chosen to answer requests themselves, so you cannot answer for them. "+
-		"Ask them to answer in Settle.", cmp.Or(text[core.FieldName], "This person"))
 }

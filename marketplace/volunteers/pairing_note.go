@@ -14,13 +14,13 @@ import (
 	"settle.example/settle/marketplace/members"
 )
 
-func note(o *core.Offer, p *core.Pairing, event uint8) core.Draft {
+func noteDraft(o *core.Offer, p *core.Pairing, event uint8) core.Draft {
 	return core.Draft{Fact: &core.PairingNoted{Offer: o.ID, Pairing: p.ID, Arrival: p.Facts.Arrival, Event: event}}
 }
 
 func sealedNote(v command.View, o *core.Offer, p *core.Pairing, field core.Field, text string) core.Draft {
-	d := note(o, p, core.NoteDetails)
-	d.Private = members.Sealed(o, p.Facts.GuestOrg, map[core.Field]string{field: fmt.Sprintf("%-*s", core.NoteWidth, text)})
+	d := noteDraft(o, p, core.NoteDetails)
+	d.Private = SealForPairing(o, p.Facts.GuestOrg, map[core.Field]string{field: fmt.Sprintf("%-*s", core.NoteWidth, text)})
 	if a, err := v.Arrival(p.Facts.Arrival); err == nil && a.Facts.Org != p.Facts.GuestOrg && field == core.FieldVolunteerPhone {
 		d.Private.Seal[0].To = append(d.Private.Seal[0].To, core.Audience{Ring: core.RingLeads, Org: a.Facts.Org}) // they make her pack now
 	}
@@ -31,7 +31,7 @@ func sealedNote(v command.View, o *core.Offer, p *core.Pairing, field core.Field
 // MovedNumbersDue passes a driver's number to the trust that the guest has moved to since it was given.
 func MovedNumbersDue(v command.View, o *core.Offer) (due []core.Draft, _ error) {
 	for _, p := range o.Pairings {
-		if o.Facts.Kind != core.OfferPickup || p.State != core.PairingAccepted || p.NotedAt.IsZero() || !members.Leads(v, p.Facts.GuestOrg) {
+		if o.Facts.Kind != core.OfferPickup || p.State != core.PairingAccepted || p.NotedAt.IsZero() || !members.IsResponsibleFor(v, p.Facts.GuestOrg) {
 			continue
 		}
 		a, err := v.Arrival(p.Facts.Arrival)
@@ -121,60 +121,13 @@ func ContactNotesDue(v command.View, o *core.Offer) (due []core.Draft, err error
 		if err != nil {
 			return nil, err
 		}
-		if how, given := answers.Texts[core.FieldContactBy]; given && how != told.ContactBy && members.Leads(v, p.Facts.GuestOrg) {
+		if how, given := answers.Texts[core.FieldContactBy]; given && how != told.ContactBy && members.IsResponsibleFor(v, p.Facts.GuestOrg) {
 			d := sealedNote(v, o, p, core.FieldContactBy, how)
 			d.Fact.(*core.PairingNoted).Answers = len(a.Journey.Answers)
 			due = append(due, d)
 		}
 	}
 	return due, nil
-}
-
-// AcceptPairing accepts a request on any computer of the volunteer or their leads. If another computer keeps the offer,
-// the answer waits for that one, which alone knows whether a place is left.
-type AcceptPairing struct {
-	Pairing core.ID
-	Phone   string // see [GivePhone]. For a pickup, the default is the number in the driver's contact details
-	NoPhone bool   // do not use that default
-
-	Lands   core.Instant // with Airport, the [NewLanding] that the driver was shown, if any
-	Airport string
-}
-
-// Decide implements [command.Command].
-func (c AcceptPairing) Decide(v command.View) ([]core.Draft, error) {
-	drafts, err := AnswerPairing{Pairing: c.Pairing, Accept: true}.decide(v, true)
-	if err == nil && !c.Lands.IsZero() {
-		drafts, err = c.withNewLanding(v, drafts)
-	}
-	if err == nil && strings.TrimSpace(c.Phone) == "" && !c.NoPhone {
-		c.Phone, err = usualPhone(v, c.Pairing)
-	}
-	if err != nil || strings.TrimSpace(c.Phone) == "" {
-		return drafts, err
-	}
-	phone, err := GivePhone{Pairing: c.Pairing, Phone: c.Phone}.Decide(v)
-	return append(drafts, phone...), err
-}
-
-// usualPhone returns a driver's own number, unless the pickup has a number already or theirs does not fit in a pack.
-func usualPhone(v command.View, pairing core.ID) (string, error) {
-	o, p, err := PartyTo(v, pairing)
-	if err != nil || o.Facts.Kind != core.OfferPickup {
-		return "", err
-	}
-	if given, err := ReadPairingDetails(v.Opened, p.DetailsIn()); err != nil || given.VolunteerPhone != "" {
-		return "", err
-	}
-	merges, err := v.Index().Merges()
-	if err != nil {
-		return "", err
-	}
-	contact, err := members.ContactOf(v, merges.Kept(o.Facts.Volunteer))
-	if !fitsPack(contact.Phone) {
-		return "", err
-	}
-	return contact.Phone, err
 }
 
 func fitsPack(phone string) bool {
@@ -226,7 +179,7 @@ func (c StopHelping) Decide(v command.View) ([]core.Draft, error) {
 		end = FinishPairing{Pairing: p.ID, To: core.PairingEnded} // so the help already given still counts
 	}
 	drafts, err := end.Decide(v)
-	return append(drafts, note(o, p, core.NoteStopped)), err
+	return append(drafts, noteDraft(o, p, core.NoteStopped)), err
 }
 
 // NoteWishToMove tells a guest's leads that the guest wants another room. It is never sealed to the guest's host, even
@@ -249,7 +202,7 @@ func (c NoteWishToMove) Decide(v command.View) ([]core.Draft, error) {
 		return nil, core.Errorf(core.Refused, "You can only record this for someone you are supporting. "+
 			"Contact your colleague’s recruitment lead instead.")
 	}
-	hosts, err := HostsOf(v, p.Facts.Arrival)
+	hosts, err := guests.HostsOf(v, p.Facts.Arrival)
 	if err != nil {
 		return nil, err
 	}
@@ -276,7 +229,7 @@ func leadsExcept(s *core.System, people []core.ID, org string, on core.Date) []c
 	var leads, coordinators []core.Audience
 	for _, id := range slices.SortedFunc(maps.Keys(s.Persons), func(a, b core.ID) int { return slices.Compare(a[:], b[:]) }) {
 		switch to := (core.Audience{Ring: core.RingPerson, Person: id}); {
-		case slices.Contains(people, id) || !s.Reachable(id) || !CanLead(s, id, org, on):
+		case slices.Contains(people, id) || !s.Reachable(id) || !members.CanLead(s, id, org, on):
 		case s.StatesFor(s.Persons[id].Org, org, on):
 			leads = append(leads, to)
 		default:
@@ -286,52 +239,37 @@ func leadsExcept(s *core.System, people []core.ID, org string, on core.Date) []c
 	switch {
 	case len(leads) == 0:
 		return coordinators
-	case slices.ContainsFunc(people, func(id core.ID) bool { return CanLead(s, id, org, on) }):
+	case slices.ContainsFunc(people, func(id core.ID) bool { return members.CanLead(s, id, org, on) }):
 		return leads
 	}
 	return []core.Audience{{Ring: core.RingLeads, Org: org}}
 }
 
-// RoomOf returns the room where an arrival sleeps on a night or, failing that, in the year after it. It may be nil.
-func RoomOf(v command.View, arrival core.ID, night core.Date) (*core.Room, error) {
-	for _, nights := range []core.Date{1, 2, guests.JourneyLasts} {
-		booking, err := v.BookedElsewhere(arrival, core.Range{night, night + nights}, core.ID{})
+// NewNumbersDue brings a volunteer's number on each match up to date, because a guest's pack has the one that they gave on
+// accepting.
+func NewNumbersDue(v command.View, o *core.Offer) (due []core.Draft, _ error) {
+	given := slices.DeleteFunc(slices.Clone(o.Pairings), func(p *core.Pairing) bool { return p.State != core.PairingAccepted || p.NotedAt.IsZero() })
+	if len(given) == 0 || !o.MayChange(v.System(), v.Actor(), core.DateOf(v.Now())) {
+		return nil, nil
+	}
+	merges, err := v.Index().Merges()
+	if err != nil {
+		return nil, err
+	}
+	contact, err := members.ContactChoicesOf(v, merges.Kept(o.Facts.Volunteer))
+	given = slices.DeleteFunc(given, func(p *core.Pairing) bool { return p.NotedAt > contact.PhoneSince.Instant() })
+	if err != nil || len(given) == 0 {
+		return nil, err
+	}
+	history, err := members.ContactHistoryOf(v, contact.Person, merges.Duplicates(contact.Person)...)
+	for _, p := range given {
+		told, err := ReadPairingDetails(v.Opened, p.DetailsIn())
 		if err != nil {
 			return nil, err
 		}
-		if !booking.IsZero() {
-			return v.RoomOfBooking(booking)
+		if phone := history.Current(told.VolunteerPhone); phone != told.VolunteerPhone && (phone == "" || fitsPack(phone)) {
+			due = append(due, sealedNote(v, o, p, core.FieldVolunteerPhone, phone))
 		}
 	}
-	return nil, nil
-}
-
-// HostsOf returns the members with whom an arrival may be staying, or is going to stay. A guest can stay on after their
-// dates, and has two bookings for a while when they move.
-func HostsOf(v command.View, arrival core.ID) (hosts []core.ID, _ error) {
-	today := core.DateOf(v.Now())
-	for _, nights := range []core.Range{{today - core.UsualNights, today}, {today - 1, today}, {today, today + 1}, {today, today + guests.JourneyLasts}} {
-		var booking core.ID
-		for range 2 {
-			var err error
-			if booking, err = v.BookedElsewhere(arrival, nights, booking); err != nil {
-				return nil, err
-			}
-			if booking.IsZero() {
-				break
-			}
-			room, err := v.RoomOfBooking(booking)
-			if err != nil {
-				return nil, err
-			}
-			hosts = append(hosts, room.HostPerson())
-		}
-	}
-	return hosts, nil
-}
-
-// CanLead reports whether someone is still a member and may act for an organisation on a day.
-func CanLead(s *core.System, person core.ID, org string, on core.Date) bool {
-	p := s.Persons[person]
-	return p != nil && !s.HasLeft(person, 0) && s.ActsFor(core.Actor{Person: person, Org: p.Org, Roles: p.Roles}, org, on)
+	return due, err
 }

@@ -3,6 +3,7 @@ package volunteers
 import (
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 )
 
 // CanBeRecordedLate leaves out a pickup, because its time follows the landing.
@@ -21,7 +22,7 @@ func (c AskVolunteer) recordAsGiven(v command.View, request []core.Draft) ([]cor
 		return nil, err
 	}
 	_, writes := command.ViewAs[command.PastView](v) // a preview only checks the request
-	mayAnswer := o.MayChange(v.System(), v.Actor(), core.DateOf(v.Now())) && RefuseAnswerFor(v, o.Facts.Volunteer) == nil
+	mayAnswer := o.MayChange(v.System(), v.Actor(), core.DateOf(v.Now())) && members.RefuseAnswerFor(v, o.Facts.Volunteer) == nil
 	if !writes || !mayAnswer || !CanBeRecordedLate(o.Facts.Kind) {
 		return request, nil
 	}

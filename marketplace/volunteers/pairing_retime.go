@@ -3,6 +3,8 @@ package volunteers
 import (
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
+	"settle.example/settle/marketplace/members"
 )
 
 // StillGo records that a driver can meet a landing that has changed since they accepted.
@@ -35,7 +37,7 @@ func (c StillGo) decide(v command.View, expected core.PairingState) ([]core.Draf
 		return nil, core.Errorf(core.Changed, "The flight has changed again. Check the new time and airport, then answer again.")
 	}
 	fact := &core.PairingRetimed{Offer: o.ID, Pairing: p.ID, At: c.Lands, Airport: c.Airport, LandsSince: a.LandsSince, AirportSince: a.AirportSince}
-	if p.Retimed != nil && *p.Retimed == *fact || max(a.LandsSince, a.AirportSince).IsZero() && !Outdates(a, p) {
+	if p.Retimed != nil && *p.Retimed == *fact || max(a.LandsSince, a.AirportSince).IsZero() && !IsPickupOutdated(a, p) {
 		return nil, nil
 	}
 	if err := checkRetimed(v, o, *p, c.Lands); err != nil {
@@ -51,7 +53,7 @@ func NewLanding(v command.View, pairing core.ID) (lands core.Instant, airport st
 		return 0, ""
 	}
 	a, err := v.Arrival(p.Facts.Arrival)
-	if err != nil || a.Closed || !Outdates(a, p) {
+	if err != nil || a.Closed || !IsPickupOutdated(a, p) {
 		return 0, ""
 	}
 	return a.Facts.At, a.Facts.Airport
@@ -69,11 +71,11 @@ func (c AcceptPairing) withNewLanding(v command.View, answer []core.Draft) ([]co
 
 // checkRetimed applies the checks of an acceptance to a new time.
 func checkRetimed(v command.View, o *core.Offer, p core.Pairing, at core.Instant) error {
-	if err := RefuseAnswerFor(v, o.Facts.Volunteer); err != nil {
+	if err := members.RefuseAnswerFor(v, o.Facts.Volunteer); err != nil {
 		return err
 	}
 	if o.Facts.Volunteer != v.Actor().Person {
-		if err := command.RefuseBarred(v, o); err != nil {
+		if err := command.RefuseBarredOffer(v, o); err != nil {
 			return err
 		}
 	}
@@ -82,5 +84,10 @@ func checkRetimed(v command.View, o *core.Offer, p core.Pairing, at core.Instant
 	if err != nil || clash == NoClash {
 		return err
 	}
-	return command.Instead(v, core.Errorf(core.Refused, "The new time clashes with other help that has already been agreed."), command.Way{Label: "Stop helping", Say: "Stop this pickup, so that Settle can look for another driver.", Do: StopHelping{Pairing: p.ID}})
+	return command.SuggestInstead(v, core.Errorf(core.Refused, "The new time clashes with other help that has already been agreed."), command.Way{Label: "Stop helping", Say: "Stop this pickup, so that Settle can look for another driver.", Do: StopHelping{Pairing: p.ID}})
+}
+
+// IsPickupOutdated reports whether a pickup was requested for another time or airport than the arrival's landing now.
+func IsPickupOutdated(a *core.Arrival, p *core.Pairing) bool {
+	return (&guests.Plan{Arrival: a}).Elsewhere(&core.PlannedPickup{At: p.Facts.At, Asked: p.AskedAt})
 }

@@ -38,7 +38,7 @@ type Volunteer struct {
 
 // VolunteerOf reads a volunteer.
 func VolunteerOf(v command.View, person core.ID) (*Volunteer, error) {
-	volunteer, err := ProfileOf(v, person)
+	volunteer, err := profileOf(v, person)
 	if err != nil {
 		return volunteer, err
 	}
@@ -58,8 +58,8 @@ func VolunteerOf(v command.View, person core.ID) (*Volunteer, error) {
 	return volunteer, nil
 }
 
-// ProfileOf is [VolunteerOf] without the offers.
-func ProfileOf(v command.View, person core.ID) (*Volunteer, error) {
+// profileOf is [VolunteerOf] without the offers.
+func profileOf(v command.View, person core.ID) (*Volunteer, error) {
 	merges, err := v.Index().Merges()
 	volunteer := &Volunteer{Person: merges.Kept(person)}
 	if err != nil {
@@ -76,15 +76,15 @@ func DaysAwayOf(v command.View, person core.ID) ([]core.Range, error) {
 	if person.IsZero() {
 		return nil, nil
 	}
-	w, err := ProfileOf(v, person)
+	w, err := profileOf(v, person)
 	if err != nil {
 		return nil, err
 	}
 	return slices.DeleteFunc(w.Away, func(r core.Range) bool { return r.To <= core.DateOf(v.Now()) }), nil
 }
 
-// volunteer returns the offer's volunteer, including this offer even if no index lists it yet.
-func volunteer(v command.View, o *core.Offer) (*Volunteer, error) {
+// volunteerOfOffer returns the offer's volunteer, including this offer even if no index lists it yet.
+func volunteerOfOffer(v command.View, o *core.Offer) (*Volunteer, error) {
 	volunteer, err := VolunteerOf(v, o.Facts.Volunteer)
 	if err == nil && volunteer.offer(o.ID) == nil {
 		err = volunteer.addOffer(v, o)
@@ -197,24 +197,8 @@ func (w *Volunteer) addProfilesOf(v command.View, merges command.Merges) error {
 	return nil
 }
 
-// declineForNode declines the consents that no longer fit, where the keeper is a node that may not.
-func (w *Volunteer) declineForNode(v command.View, o *core.Offer, held []Commitment) (due []core.Draft) {
-	sys, today := v.System(), core.DateOf(v.Now())
-	keeper, _ := sys.ActorOf(o.Keeper)
-	if !sys.WasNamed(o.Keeper) || o.MayChange(sys, keeper, today) || !o.MayChange(sys, v.Actor(), today) {
-		return nil
-	}
-	for _, c := range w.Commitments {
-		p := o.Pairing(c.Pairing)
-		if p != nil && !c.Accepted && !p.ConsentAt.IsZero() && p.Claim.IsZero() && w.ClashWith(o, &c, held) != NoClash {
-			due = append(due, core.Draft{Subject: o.ID, Fact: &core.PairingAnswered{Pairing: p.ID, Reason: core.ReasonTooBusy}})
-		}
-	}
-	return due
-}
-
-// LongAbsences objects to each time away that takes more than a holiday from a buddy's weeks, until they are back.
-func (p *VolunteerProfile) LongAbsences(weeks core.Span, today core.Date) (all []command.Objection) {
+// longAbsences objects to each time away that takes more than a holiday from a buddy's weeks, until they are back.
+func (p *VolunteerProfile) longAbsences(weeks core.Span, today core.Date) (all []command.Objection) {
 	const holiday = 16 // days: a fortnight with its weekends
 	for _, away := range p.Away {
 		if missed := away.Clip(core.Range{weeks.From.Date(), weeks.Until.Date()}); missed.Nights() > holiday && missed.To > today {

@@ -173,7 +173,7 @@ func writeFile(dir, name string, data []byte) (err error) {
 	if err = Belong(f.Name()); err != nil {
 		return err
 	}
-	if err = disk.Retry(f.Name(), filepath.Join(dir, name)); err != nil {
+	if err = disk.Rename(f.Name(), filepath.Join(dir, name)); err != nil {
 		return err
 	}
 	return syncDir(dir)

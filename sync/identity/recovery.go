@@ -14,7 +14,7 @@ import (
 	"time"
 	"unicode"
 
-	"settle.example/settle/internal/plaintext"
+	"settle.example/settle/internal/disk"
 	"settle.example/settle/sync/oplog"
 )
 
@@ -79,7 +79,7 @@ func ReadRecovery(path, passphrase string) (Recovery, error) {
 	if err != nil {
 		return Recovery{}, err
 	}
-	return ParseRecovery([]byte(plaintext.Decode(file)), passphrase)
+	return ParseRecovery([]byte(disk.DecodeText(file)), passphrase)
 }
 
 func readRecoveryFile(path string) ([]byte, error) {

@@ -33,7 +33,7 @@ func TestHearingFromAnotherAbsenteeDoesNotEndTheWarning(t *testing.T) {
 			w.rest(sue, una)
 
 			w.converge(tom, hana)
-			expect.Contains(t, tom.standing().Warning(), computer.Behind)
+			expect.Contains(t, tom.standing().Warning(), computer.BehindWarning)
 			expect.Contains(t, tom.task("behind"), "ask Sue and Una to open Settle")
 			expect.Lacks(t, hana.task("behind"), "stopped")
 			clear(w.cloud)

@@ -33,8 +33,8 @@ type stamp struct {
 	Size, Modified int64
 }
 
-// folderDisk is the file system. Any call may hang.
-type folderDisk interface {
+// fileSystem is the file system. Any call may hang.
+type fileSystem interface {
 	list(dir string) (map[string]stamp, error)
 	read(path string) ([]byte, error)
 	create(path string, content []byte) (stamp, error)
@@ -59,7 +59,7 @@ func (realDisk) list(dir string) (map[string]stamp, error) {
 	all := map[string]stamp{}
 	for _, e := range entries {
 		wanted := strings.Contains(strings.ToLower(e.Name()), extension) || e.Name() == sqlite.RecoveryName
-		if !wanted || !disk.IsOrdinary(e.Type()) {
+		if !wanted || !disk.IsOrdinaryFile(e.Type()) {
 			continue
 		}
 		if info, err := e.Info(); err == nil { // otherwise it has just been deleted

@@ -47,7 +47,7 @@ type Folder struct {
 	store    *sqlite.Store
 	transfer Transfer
 	now      func() time.Time // the computer's own clock, never a practice system's
-	disk     folderDisk
+	disk     fileSystem
 	watchdog watchdog
 	saved    savedMemory // only used under the lock
 }

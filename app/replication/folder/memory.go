@@ -112,7 +112,7 @@ func (s *savedMemory) save(dataDir string, m *memory) error {
 	if err := cmp.Or(os.WriteFile(path+".new", text, 0o600), identity.Belong(path+".new")); err != nil {
 		return err
 	}
-	return disk.Retry(path+".new", path)
+	return disk.Rename(path+".new", path)
 }
 
 // follow brings the memory into line with a listing. Files with other names are never opened or deleted. After an upgrade

@@ -201,7 +201,7 @@ func (c *folderComputer) id() oplog.DeviceID          { return oplog.DeviceID(c.
 func (c *folderComputer) vector() oplog.VersionVector { return must(c.Vector(c.w.Context())) }
 func (c *folderComputer) isLocked() bool              { return must(c.Me(c.w.Context())).Removed }
 func (c *folderComputer) status() replication.Status {
-	return must(replication.Now(c.w.Context(), c.Store))
+	return must(replication.CurrentStatus(c.w.Context(), c.Store))
 }
 
 func (c *folderComputer) holds(entry core.Ref) bool {

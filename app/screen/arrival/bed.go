@@ -97,7 +97,7 @@ func (s *screen) bookingLink(b bookings.BookingRow) fyne.CanvasObject {
 }
 
 func stayWords(b bookings.BookingRow) string {
-	dates := bookings.Dates(b)
+	dates := bookings.ShownDates(b)
 	return dates.From.Short() + " to " + dates.To.Short()
 }
 

@@ -105,7 +105,7 @@ func (s *screen) fixFor(code string) fix {
 	if s.packGaps.Pack == nil {
 		return fix{}
 	}
-	found := forms.For(s.packGaps.Pack, code, s.desk.Me())
+	found := forms.PackFixFor(s.packGaps.Pack, code, s.desk.Me())
 	return s.opens(found.Label, found.To)
 }
 

@@ -14,8 +14,8 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/history"
-	"settle.example/settle/marketplace/rooms"
 )
 
 func (s *screen) contact() fyne.CanvasObject {
@@ -113,7 +113,7 @@ func (s *screen) details() fyne.CanvasObject {
 		stage := []parts.Fact{{Label: "Stage of registration", Value: s.journey.Stage.Label()}}
 		box.Add(editable(stage, ui.CompactButton(xwidget.Secondary, "Edit stage", s.askStage)))
 	}
-	womensRoom := map[string]string{rooms.WomensRoomYes: "Yes", rooms.WomensRoomNo: "No"}
+	womensRoom := map[string]string{guests.WomensRoomYes: "Yes", guests.WomensRoomNo: "No"}
 	box.Add(parts.List(
 		parts.Fact{Label: "Recruitment route", Value: d.Route.Label()},
 		parts.Fact{Label: "Organisation", Value: ref.OrganisationName(d.Org)},
@@ -153,7 +153,7 @@ func (s *screen) history() fyne.CanvasObject {
 		if err != nil {
 			s.changes.Objects[0] = ui.Failure(err, s.load)
 		} else {
-			s.changes.Objects[0] = cards.Body(s.desk, lines)
+			s.changes.Objects[0] = cards.HistoryBody(s.desk, lines)
 		}
 		s.page.Refresh()
 	})

@@ -21,7 +21,7 @@ import (
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/rooms"
+	"settle.example/settle/marketplace/guests"
 )
 
 // form records an arrival or changes one. Its controls edit a copy of what is stored, so a value that has no control,
@@ -33,7 +33,7 @@ type form struct {
 	facts    core.ArrivalFacts
 	personal core.Personal
 	spoken   []string
-	inputs   parts.Inputs
+	inputs   parts.FormInputs
 	saving   bool                     // so that a second press does not add the person twice
 	reported *arrivals.ArrivalMessage // the email about a changed flight that the user is entering
 
@@ -241,7 +241,7 @@ func (f *form) selection(placeholder string, options []xwidget.Option, value *st
 		options = append(options, xwidget.Option{Value: *value, Label: *value})
 	}
 	input := xwidget.NewSelect(placeholder, options, nil)
-	input.SetValue(parts.Value(&f.inputs, *value, input.Value))
+	input.SetValue(parts.RefillValue(&f.inputs, *value, input.Value))
 	f.readers = append(f.readers, func() { *value = input.Value() })
 	return input
 }
@@ -368,7 +368,7 @@ func (f *form) family() *xwidget.Field {
 
 func (f *form) womensRoom() *xwidget.Field {
 	options := []xwidget.Option{
-		{Label: "Not recorded"}, {Value: rooms.WomensRoomYes, Label: "Yes"}, {Value: rooms.WomensRoomNo, Label: "No"},
+		{Label: "Not recorded"}, {Value: guests.WomensRoomYes, Label: "Yes"}, {Value: guests.WomensRoomNo, Label: "No"},
 	}
 	return f.choice("Can they have a room for women?", "Some hosts only take women. If you select Yes, Settle also suggests "+
 		"those rooms. This answer is optional and encrypted", "Not recorded", options, &f.personal.WomensRoom)

@@ -77,7 +77,7 @@ func (f *form) addAnother(core.ID) {
 func (p firstPlans) save(desk ui.Desk, id core.ID) {
 	var all []command.Command
 	if p.inUK {
-		all = arrivals.Mark(id, p.start)
+		all = arrivals.MarkInUK(id, p.start)
 	} else if !p.start.IsZero() {
 		all = append(all, arrivals.TickStep{Arrival: id, Step: core.DayStart, State: core.StepPlanned, On: p.start})
 	}

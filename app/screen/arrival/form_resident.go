@@ -35,8 +35,8 @@ func (f *form) dates(day, clock *xwidget.Field) fyne.CanvasObject {
 		}
 		shown.Refresh()
 	}
-	box := xwidget.NewCheckBox(arrivals.Label, show)
-	box.SetChecked(parts.Value(&f.inputs, f.s.journey.InUK, func() bool { return box.Checked }))
+	box := xwidget.NewCheckBox(arrivals.InUKLabel, show)
+	box.SetChecked(parts.RefillValue(&f.inputs, f.s.journey.InUK, func() bool { return box.Checked }))
 	show(box.Checked)
 	return xwidget.VBox(look.Space8, box, shown)
 }
@@ -56,7 +56,7 @@ func (f *form) startInUK() (start, night *xwidget.Field) {
 			return
 		}
 		f.plans.start, f.plans.taxiBooked = ui.DateIn(startInput), false
-		f.facts.At = arrivals.Landing(f.plans.start, ui.DateIn(nightInput))
+		f.facts.At = arrivals.InUKLanding(f.plans.start, ui.DateIn(nightInput))
 		if f.plans.start == firstDay && ui.DateIn(nightInput) == firstNight && f.s.journey.InUK {
 			f.facts.At = f.was.Facts.At
 		}
@@ -84,7 +84,7 @@ func (f *form) withResidence(change command.Command) command.Command {
 	case f.plans.inUK && f.s.journey.InUK && f.plans.start == f.s.journey.Days[core.DayStart]:
 		return change
 	case f.plans.inUK:
-		return command.Batch{Commands: append(all, arrivals.Mark(f.id, f.plans.start)...)}
+		return command.Batch{Commands: append(all, arrivals.MarkInUK(f.id, f.plans.start)...)}
 	}
 	return command.Batch{Commands: append(all, arrivals.TickStep{Arrival: f.id, Step: core.StepInUK})}
 }

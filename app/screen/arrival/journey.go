@@ -175,7 +175,7 @@ func (s *screen) act(step arrivals.PlannedStep, way command.Way, target string) 
 	if catchup.IsCall(step.Key) && s.journey.Lands.Date() <= s.journey.Today {
 		return ui.CompactButton(xwidget.Quiet, catchup.Label(step.Key), func() {
 			s.focus = target
-			forms.CallformOpen(s.desk, s.data, s.journey.Arrival, step.Key)
+			forms.OpenGuestCall(s.desk, s.data, s.journey.Arrival, step.Key)
 		})
 	}
 	var do func()

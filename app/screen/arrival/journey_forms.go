@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"settle.example/settle/app/ui"
-	"settle.example/settle/app/ui/standing"
+	"settle.example/settle/app/ui/forms"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/command"
@@ -110,7 +110,7 @@ type peer struct {
 // askStep says more of a step than "done today", also for peers who have it open.
 func (s *screen) askStep(step arrivals.PlannedStep) {
 	j := s.journey
-	ui.DeskworkLoad(s.desk, &s.asking, func(ctx context.Context) (peers []peer, err error) {
+	ui.LoadOrFail(s.desk, &s.asking, func(ctx context.Context) (peers []peer, err error) {
 		rows, err := s.data.Arrivals(ctx, guests.ArrivalFilter{Org: j.Org, From: j.Lands.Date() - 14, To: j.Lands.Date() + 15})
 		for _, r := range rows {
 			other, err := s.data.Journey(ctx, r.Arrival)
@@ -177,9 +177,9 @@ func (s *screen) askTeam(role core.TeamRole) {
 	}
 	org, arrival := s.journey.Org, s.journey.Arrival
 	read := func(ctx context.Context) ([]xwidget.Option, error) {
-		return standing.Read(ctx, s.data, s.desk.Reference(), role, org, arrival)
+		return forms.ReadTeamOptions(ctx, s.data, s.desk.Reference(), role, org, arrival)
 	}
-	ui.DeskworkLoad(s.desk, &s.asking, read, func(colleagues []xwidget.Option) {
+	ui.LoadOrFail(s.desk, &s.asking, read, func(colleagues []xwidget.Option) {
 		outside, contact := textOf(was.Name), textOf(was.Contact)
 		options := append([]xwidget.Option{{Label: "None"}}, colleagues...)
 		who := xwidget.NewSelect("Select a colleague", options, func(xwidget.Option) {
@@ -239,7 +239,7 @@ func (s *screen) askDays() {
 				all.Commands = append(all.Commands, j.Tick(key, core.StepOpen, 0))
 			default:
 				if key == core.DayStart {
-					all.Commands = append(all.Commands, arrivals.Start{Arrival: j.Arrival, FirstDay: day})
+					all.Commands = append(all.Commands, arrivals.SetFirstWorkingDay{Arrival: j.Arrival, FirstDay: day})
 					continue
 				}
 				all.Commands = append(all.Commands, j.Tick(key, core.StepPlanned, day))
@@ -252,7 +252,7 @@ func (s *screen) askDays() {
 
 // askHome notes the next home and its guarantor.
 func (s *screen) askHome() {
-	ui.DeskworkLoad(s.desk, &s.asking, s.data.Organisations, func(orgs []members.OrgRow) {
+	ui.LoadOrFail(s.desk, &s.asking, s.data.Organisations, func(orgs []members.OrgRow) {
 		h, options := s.journey.Home, []xwidget.Option{{Label: "A private individual or company"}}
 		for _, o := range orgs {
 			options = append(options, xwidget.Option{Value: o.Code, Label: o.NameText})

@@ -21,7 +21,7 @@ func (s *screen) createLetter() {
 		}
 		return pack.Letter(ctx, s.data, id, now)
 	}
-	ui.DeskworkLoad(s.desk, &s.asking, read, func(letter report.Report) {
+	ui.LoadOrFail(s.desk, &s.asking, read, func(letter report.Report) {
 		if report.Unprintable(letter) != "" {
 			s.saveLetter("html", warning, func(w io.Writer) error { return report.WriteHTML(w, letter) })
 			return
@@ -31,7 +31,7 @@ func (s *screen) createLetter() {
 }
 
 func (s *screen) saveLetter(format, warning string, write func(io.Writer) error) {
-	file := ui.File{
+	file := ui.FileToSave{
 		Title: "Save a letter to sign", Name: "letter-" + s.detail.Arrival.String()[:6] + "." + format, What: "The letter",
 		Advice: cmp.Or(warning, "Check it, sign it and give it to the person it is about."),
 	}

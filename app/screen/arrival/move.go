@@ -13,7 +13,7 @@ import (
 
 // chooseTrust asks which trust the person is moving to.
 func (s *screen) chooseTrust() {
-	ui.DeskworkLoad(s.desk, &s.asking, s.data.Organisations, func(orgs []members.OrgRow) {
+	ui.LoadOrFail(s.desk, &s.asking, s.data.Organisations, func(orgs []members.OrgRow) {
 		var options []xwidget.Option
 		for _, o := range orgs {
 			if o.Code != s.detail.Org && (o.ValidTo.IsZero() || o.ValidTo >= core.DateOf(s.desk.Now())) {

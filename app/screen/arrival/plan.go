@@ -52,7 +52,7 @@ func (s *screen) addTasks(n *need, neverArranged bool) {
 			if _, opensThisPage := w.Do.(arrivals.ChangeArrival); opensThisPage {
 				buttons[i] = ui.CompactButton(xwidget.Secondary, "Change arrival date", func() { s.editAt("date") })
 			} else if arrangesPickup(w) {
-				buttons[i] = ui.CompactButton(xwidget.Secondary, forms.PickupformLabel, s.askPickup)
+				buttons[i] = ui.CompactButton(xwidget.Secondary, forms.PickupLabel, s.askPickup)
 			}
 		}
 		// The main action has the focus, so it must not be one that a stray Enter would carry out.
@@ -187,7 +187,7 @@ func arrangesPickup(w command.Way) bool {
 }
 
 func (s *screen) askPickup() {
-	dialog := forms.Dialog{Arrival: s.detail.Arrival}
+	dialog := forms.Pickup{Arrival: s.detail.Arrival}
 	if !s.detail.PickupArranged { // a search finds nobody until that is removed
 		dialog.FindVolunteer = func() { s.find(core.OfferPickup) }
 	}

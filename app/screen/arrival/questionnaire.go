@@ -6,9 +6,9 @@ import (
 	"strings"
 
 	"settle.example/settle/app/look"
+	"settle.example/settle/app/ui/forms"
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/ui/parts"
-	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/command"
@@ -26,7 +26,7 @@ type questionnaire struct {
 	matchBy   string
 	seen      *arrivals.ArrivalSeen // languages are part of the arrival, not of the answers
 	languages []string
-	inputs    parts.Inputs
+	inputs    parts.FormInputs
 	saving    bool // so that a second press saves nothing
 }
 
@@ -82,13 +82,13 @@ func (s *screen) askQuestions() {
 	if s.questions != nil {
 		q.inputs = s.questions.inputs.Next()
 	}
-	q.buddy.Selected = parts.Value(&q.inputs, q.buddy.Selected, func() int { return q.buddy.Selected })
-	q.matchBy = parts.Value(&q.inputs, q.was.Texts[core.FieldMatchBy], func() string { return q.matchBy })
+	q.buddy.Selected = parts.RefillValue(&q.inputs, q.buddy.Selected, func() int { return q.buddy.Selected })
+	q.matchBy = parts.RefillValue(&q.inputs, q.was.Texts[core.FieldMatchBy], func() string { return q.matchBy })
 	q.languages = parts.RefillList(&q.inputs, s.detail.Languages, func() []string { return q.languages })
 	q.help.SetValues(q.was.Help()...)
 	q.inputs.Ticks(q.help)
 	called, wrong := xwidget.NewCheckBox("Mark the welcome call as done", nil), xwidget.NewErrorSummary()
-	called.Checked = parts.Value(&q.inputs, false, func() bool { return called.Checked })
+	called.Checked = parts.RefillValue(&q.inputs, false, func() bool { return called.Checked })
 	if call := j.Step("welcome_call"); call == nil || call.Answered() {
 		called.Hide()
 	}
@@ -113,7 +113,7 @@ func (s *screen) askQuestions() {
 	first := q.text(core.FieldContactBy, "How and when should we contact you?", xwidget.NewTextField("For example, by phone after 6pm"))
 	practical := xwidget.VBox(look.Space16, first, xwidget.NewField("Would you like a buddy?", "A buddy is a colleague who "+
 		"will keep in touch with you every week for 12 weeks", q.buddy),
-		standing.MatchByField("Would you like a volunteer who…", &q.matchBy))
+		forms.MatchByField("Would you like a volunteer who…", &q.matchBy))
 	if s.detail.Mine {
 		practical.Add(listing.LanguagesField(s.desk.Reference(), "Which languages do you speak?", &q.languages))
 	} else {

@@ -17,24 +17,24 @@ import (
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/diary"
 	"settle.example/settle/marketplace/guests"
-	"settle.example/settle/marketplace/volunteers/named"
+	"settle.example/settle/marketplace/volunteers/match"
 )
 
 // recordActions returns what the More menu offers.
 func (s *screen) recordActions(d arrivals.ArrivalDetail) (all []*xwidget.Button) {
 	add := func(text string, do func()) { all = append(all, xwidget.NewButton(xwidget.Quiet, text, do)) }
 	for _, home := range s.homesToChooseFrom() {
-		add("Report a problem (staying with "+home.name+")", func() { forms.Report(s.desk, s.data, s.problem(home.booking), nil) })
+		add("Report a problem (staying with "+home.name+")", func() { forms.ReportProblem(s.desk, s.data, s.problem(home.booking), nil) })
 	}
 	if all == nil {
-		add("Report a problem", func() { forms.Report(s.desk, s.data, s.problem(cmp.Or(s.stay.latest, d.Booking)), nil) })
+		add("Report a problem", func() { forms.ReportProblem(s.desk, s.data, s.problem(cmp.Or(s.stay.latest, d.Booking)), nil) })
 	}
 	if d.Flight != "" || d.Airport != "" {
 		add("Copy flight details", s.copyFlight)
 	}
 	if !d.Closed {
 		add("Find a volunteer", s.findVolunteer)
-		add(forms.HelperformLabel, func() { forms.HelperformOpen(s.desk, named.Note{Guest: d.Arrival, Kind: core.OfferBuddy}, nil) })
+		add(forms.HelperLabel, func() { forms.AskForHelper(s.desk, match.NoteHelper{Guest: d.Arrival, Kind: core.OfferBuddy}, nil) })
 		if s.journey.Home.State < core.HomeFound || s.needsRoom() {
 			add("Has their own home", s.askOwnHome)
 		}
@@ -87,12 +87,12 @@ func (s *screen) chooseDuplicate() {
 	if s.desk.Me().Roles.Has(core.RoleCoordinator) {
 		filter.Org = "" // two trusts may each have added the person
 	}
-	ui.DeskworkLoad(s.desk, &s.asking, func(ctx context.Context) ([]guests.ArrivalRow, error) { return s.data.Arrivals(ctx, filter) },
+	ui.LoadOrFail(s.desk, &s.asking, func(ctx context.Context) ([]guests.ArrivalRow, error) { return s.data.Arrivals(ctx, filter) },
 		func(rows []guests.ArrivalRow) {
 			var options []xwidget.Option
 			for i := range rows {
 				if r := &rows[i]; r.Arrival != d.Arrival {
-					note := r.At.Date().Short() + ", " + assets.Short(s.desk.Reference().OrganisationName(r.Org))
+					note := r.At.Date().Short() + ", " + assets.ShortOrgName(s.desk.Reference().OrganisationName(r.Org))
 					options = append(options, xwidget.Option{Value: r.Arrival.String(), Label: r.Name, Note: note})
 				}
 			}

@@ -47,9 +47,9 @@ func readStay(ctx context.Context, data Data, d *arrivals.ArrivalDetail) (stayRe
 
 // latestStay returns the stay that the guest is in, or else the last to begin. One that is due counts, because arrivals
 // are often recorded late.
-func latestStay(theBookings []bookings.BookingRow, today core.Date) core.ID {
+func latestStay(stays []bookings.BookingRow, today core.Date) core.ID {
 	var latest bookings.BookingRow
-	for _, b := range theBookings {
+	for _, b := range stays {
 		if b.State == core.StateArrived {
 			return b.Booking
 		}
@@ -66,7 +66,7 @@ func (s *screen) safetyAction() []fyne.CanvasObject {
 	if s.journey.Team[core.TeamPastoral].Person != s.desk.Me().Person {
 		return nil
 	}
-	return []fyne.CanvasObject{forms.ReportButton(s.desk, s.data, safety.Report{Person: s.detail.Arrival}, false)}
+	return []fyne.CanvasObject{forms.ReportProblemButton(s.desk, s.data, safety.Report{Person: s.detail.Arrival}, false)}
 }
 
 // stayQuestions offers the three questions once a stay has begun, with the guest's last answers.
@@ -85,7 +85,7 @@ func (s *screen) stayQuestions() fyne.CanvasObject {
 	}
 	button := func(label string, booking core.ID) fyne.CanvasObject {
 		answers := safety.Answers{Booking: booking, From: core.SideGuest, Guest: s.detail.Arrival}
-		return ui.CompactButton(xwidget.Secondary, label, func() { forms.Ask(s.desk, s.data, answers, nil) })
+		return ui.CompactButton(xwidget.Secondary, label, func() { forms.AskSafetyQuestions(s.desk, s.data, answers, nil) })
 	}
 	var buttons []fyne.CanvasObject
 	for _, home := range s.homesToChooseFrom() {

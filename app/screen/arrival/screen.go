@@ -29,16 +29,16 @@ import (
 	"settle.example/settle/marketplace/privacy/held"
 	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/safety"
-	"settle.example/settle/marketplace/volunteers/named"
+	"settle.example/settle/marketplace/volunteers/match"
 )
 
 // Data is what the page reads.
 type Data interface {
-	forms.Source
+	forms.CallSource
 	held.Source
 	history.Source
 	notice.Source
-	forms.Data
+	forms.PickupData
 	travel.Source
 	Arrivals(ctx context.Context, f guests.ArrivalFilter) ([]guests.ArrivalRow, error)
 	Organisations(ctx context.Context) ([]members.OrgRow, error)
@@ -54,7 +54,7 @@ type record struct {
 	travel   travel.Check
 	packGaps pack.Member
 	notes    cards.Notes
-	helpers  []named.Helper
+	helpers  []match.Helper
 }
 
 type screen struct {
@@ -136,7 +136,7 @@ func (s *screen) refill(r record) {
 	} else {
 		s.askQuestions()
 	}
-	s.desk.Toast(parts.Notice, nil)
+	s.desk.Toast(parts.RefillNotice, nil)
 }
 
 // Leave warns of unsaved input.
@@ -169,10 +169,10 @@ func (s *screen) load() {
 			r.packGaps, err = readPackGaps(ctx, s.data, &r, now)
 		}
 		if err == nil {
-			r.notes, err = cards.Read(ctx, s.data, id)
+			r.notes, err = cards.ReadNotes(ctx, s.data, id)
 		}
 		if p := r.detail.Personal; err == nil && p.Buddy+p.Mentor != "" {
-			r.helpers, err = safety.Read(ctx, s.data, named.Of, id)
+			r.helpers, err = safety.Read(ctx, s.data, match.HelpersOf, id)
 		}
 		return r, err
 	},
@@ -214,7 +214,7 @@ func (s *screen) show() {
 	s.header.SetActions(s.actions(d)...)
 	main := append([]fyne.CanvasObject{s.remarks(), s.otherTasks()}, append(s.summary(), s.stayQuestions(), s.steps())...)
 	aside := []fyne.CanvasObject{xwidget.Static(s.contact()), xwidget.Static(s.team()), s.folded()}
-	banners := slices.Concat(s.stoppedBeds(d), standing.Banners(s.desk, s.stay.warnings, d.Arrival),
+	banners := slices.Concat(s.stoppedBeds(d), standing.WarningBanners(s.desk, s.stay.warnings, d.Arrival),
 		s.wishesToMove(d), s.reportedEmails(), s.moveBanners(d), s.closedBanner(d), s.callBanners())
 	s.body.Objects = append(banners, parts.Page(main, aside))
 	s.put(s.page)
@@ -330,7 +330,7 @@ func (s *screen) askToClose(likeliest core.Reason) {
 				return nil
 			}
 			closing, _ := s.detail.Closing(why)
-			if stays := phonecall.StaysOf(&s.detail); why == core.ReasonAddedByMistake && len(stays) > 0 {
+			if stays := phonecall.StaysLeftOnClosing(&s.detail); why == core.ReasonAddedByMistake && len(stays) > 0 {
 				dismiss()
 				s.closeWithStays(closing, stays, done)
 				return nil
@@ -341,7 +341,7 @@ func (s *screen) askToClose(likeliest core.Reason) {
 }
 
 // closeWithStays offers to remove the stays of a record that was added by mistake.
-func (s *screen) closeWithStays(closing arrivals.CloseArrival, stays []phonecall.Stay, toast string) {
+func (s *screen) closeWithStays(closing arrivals.CloseArrival, stays []phonecall.CountedStay, toast string) {
 	var all []command.Command
 	body := "These stays would still count in reports and rent owed, so closing the record will remove them:\n"
 	for _, stay := range stays {
@@ -378,7 +378,7 @@ func (s *screen) Help() []ui.HelpSection {
 			"faith, health or ethnic origin. " + rooms.RuleText(core.DateOf(s.desk.Now()), "special_category") +
 			" Do not include nationality, passport or visa details in a note."},
 	}
-	return ui.For(s.desk, everyone, []ui.HelpSection{
+	return ui.HelpFor(s.desk, everyone, []ui.HelpSection{
 		{Heading: "Where they are staying", Body: "The page starts with their current stay, or else their next one. " +
 			"Select “Change” for new dates or rent. A room that is not available is never shown here."},
 		{Heading: "When plans change", Body: "The flight, bed or pickup may change after you have sent the pack or briefed " +

@@ -59,12 +59,12 @@ func readLodgings(ctx context.Context, data Data, r *record, today core.Date) (l
 		if err != nil || !slices.Contains(b.Fold.Guests(), d.Arrival) {
 			continue
 		}
-		pay, err := payment.Read(ctx, data, &b)
+		pay, err := payment.ReadStay(ctx, data, &b)
 		if err != nil {
 			return lodgings{}, err
 		}
 		l := lodging{booking: b, terms: pay.For(d.Arrival).Rows(payment.ToStaff), stopped: r.stay.stopped[b.Booking] || b.Clearance.Stopped}
-		l.nights = core.Range{From: bookings.DaysFor(&b.Fold, d.Arrival).MovesIn, To: l.terms.Nights.To}
+		l.nights = core.Range{From: bookings.StayDaysFor(&b.Fold, d.Arrival).MovesIn, To: l.terms.Nights.To}
 		if l.nights.Valid() { // or she lands after the last night, and a task asks for new dates
 			all = append(all, l)
 		}
@@ -129,7 +129,7 @@ func (s *screen) bookedStay(l *lodging, tag fyne.CanvasObject) []fyne.CanvasObje
 		{Label: "Address", Value: cmp.Or(b.Address, "Not on this computer. View the booking to see why."), Extra: tag},
 		host, s.leaves(l),
 	}
-	facts = slices.Concat(facts, parts.Terms(l.terms.Rent), parts.Terms(l.terms.Payers()...))
+	facts = slices.Concat(facts, parts.FactsOfTerms(l.terms.Rent), parts.FactsOfTerms(l.terms.Payers()...))
 	title, under := s.stayTitle(l)
 	if b.HasChange {
 		under = joined(" ", under, "A proposed change is waiting for an answer.")

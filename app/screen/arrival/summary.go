@@ -78,9 +78,9 @@ func (s *screen) landing() string {
 	case (notComing || neverCame) && !s.movedIn():
 		return "Was expected on " + when
 	case s.journey.InUK && (d.OwnHome || s.landed()):
-		return arrivals.Label
+		return arrivals.InUKLabel
 	case s.journey.InUK:
-		return dotted(arrivals.Label, "first night on "+when)
+		return dotted(arrivals.InUKLabel, "first night on "+when)
 	case d.Airport == "" && d.Flight == "":
 		return "Arrival on " + when
 	case !s.landed():

@@ -19,7 +19,6 @@ import (
 	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/volunteers"
 	"settle.example/settle/marketplace/volunteers/match"
-	"settle.example/settle/marketplace/volunteers/named"
 	"settle.example/settle/marketplace/volunteers/waiting"
 )
 
@@ -65,7 +64,7 @@ func (s *screen) pickup() *need {
 	switch {
 	case !s.mayArrange() || n.searches:
 	case missing:
-		n.urge(forms.PickupformLabel, s.askPickup)
+		n.urge(forms.PickupLabel, s.askPickup)
 	case s.journey.LacksAirport():
 		n.urge("Add flight", s.addFlight)
 	case s.isMetAtUnknownAirport():
@@ -105,7 +104,7 @@ func (s *screen) buddy() *need {
 
 // addNamed shows a helper who has been named but not matched, with the next step. It reports whether there is one.
 func (s *screen) addNamed(n *need, kind core.OfferKind) bool {
-	i := slices.IndexFunc(s.helpers, func(h named.Helper) bool { return h.Kind == kind })
+	i := slices.IndexFunc(s.helpers, func(h match.Helper) bool { return h.Kind == kind })
 	if i < 0 {
 		return false
 	}
@@ -115,7 +114,7 @@ func (s *screen) addNamed(n *need, kind core.OfferKind) bool {
 	}
 	next, ways := h.Next(s.desk.Me().Actor)
 	edit := ui.CompactButton(xwidget.Quiet, "Edit name", func() {
-		forms.HelperformOpen(s.desk, named.Note{Guest: h.Guest, Kind: kind, Name: h.Name, Phone: h.Phone}, nil)
+		forms.AskForHelper(s.desk, match.NoteHelper{Guest: h.Guest, Kind: kind, Name: h.Name, Phone: h.Phone}, nil)
 	})
 	n.tasks = append(n.tasks, task(command.Task{Title: h.Words(), Detail: next + "."}, append(ui.WayButtons(s.desk, ways), edit)))
 	return true

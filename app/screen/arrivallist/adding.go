@@ -12,7 +12,7 @@ import (
 
 func (s *screen) actions() []fyne.CanvasObject {
 	return []fyne.CanvasObject{
-		forms.Action{Desk: s.desk, Kind: savefile.Arrivals, Capture: s.captureAll, Ticked: s.captureTicked}.Button(),
+		forms.SaveList{Desk: s.desk, Kind: savefile.ArrivalList, Capture: s.captureAll, Ticked: s.captureTicked}.Button(),
 		xwidget.NewIconButton(xwidget.Secondary, look.IconUpload, "Import a file", s.importFile),
 		xwidget.NewIconButton(xwidget.Primary, look.IconPlus, "Add an arrival", s.record),
 	}

@@ -8,12 +8,11 @@ import (
 	"time"
 
 	"settle.example/settle/app/screen/arrivallist"
+	"settle.example/settle/app/screen/smallscheme"
 	"settle.example/settle/app/ui"
-	"settle.example/settle/app/ui/smallscheme"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/internal/test/pdftest"
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/arrivals/roster"
 	"settle.example/settle/marketplace/bookings"
@@ -130,7 +129,7 @@ func TestSavedListsAndWardSheetsHaveNoNamesOrNotes(t *testing.T) {
 	pdf, err := os.ReadFile(files[0])
 	expect.NoError(t, err)
 
-	for _, file := range []string{list, pdftest.Pages(t, string(pdf))[0]} {
+	for _, file := range []string{list, expect.PDFPages(t, string(pdf))[0]} {
 		expect.Contains(t, file, "Maria Example")
 		for _, words := range privateWords {
 			expect.Lacks(t, file, words)

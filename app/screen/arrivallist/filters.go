@@ -96,5 +96,5 @@ func (s *screen) trusts(chosen string) (options []xwidget.Option) {
 
 // trustName returns an organisation's name without the suffix that all trusts share.
 func (s *screen) trustName(code string) string {
-	return assets.Short(s.desk.Reference().OrganisationName(code))
+	return assets.ShortOrgName(s.desk.Reference().OrganisationName(code))
 }

@@ -14,7 +14,7 @@ func (s *screen) Help() []ui.HelpSection {
 		{Heading: "Late steps", Body: "A step counts as late on this page after 3 days. " +
 			"In the week before and the week after someone arrives, it counts straight away."},
 	}
-	return ui.For(s.desk, forAll, []ui.HelpSection{
+	return ui.HelpFor(s.desk, forAll, []ui.HelpSection{
 		{Heading: "Other lists", Body: "“Needs something” shows only the people who have something due or late, " +
 			"with their late steps and requests for help. “Everyone” includes past arrivals. You can also select a month."},
 		{Heading: "Hand over before you go on leave", Body: "In “Current”, change “Any lead” to your name. " +

@@ -24,7 +24,7 @@ func (s *screen) briefNotesCell(p *roster.Person) xwidget.Cell {
 	isHelp := func(l arrivals.Lack) bool { return l.Want == arrivals.WantHelp }
 	isCommon := func(l arrivals.Lack) bool { return isHelp(l) || l.Want == arrivals.WantSteps }
 	lacks := slices.DeleteFunc(slices.Clone(p.Lacks), isCommon)
-	if len(lacks) > 0 && s.leads() && periodOf(s.route) != standing.InNeed {
+	if len(lacks) > 0 && s.leads() && periodOf(s.route) != standing.InNeedPeriod {
 		return s.notesCell(p, lacks, "")
 	}
 	lacks = slices.DeleteFunc(slices.Clone(p.Lacks), isHelp)

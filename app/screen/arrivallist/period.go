@@ -22,7 +22,7 @@ const recentDays = 7 // how long someone is still in everyoneExpected after land
 
 var views = []xwidget.Option{
 	{Value: expectedAndStaying, Label: "Current"},
-	{Value: standing.InNeed, Label: "Needs something"},
+	{Value: standing.InNeedPeriod, Label: "Needs something"},
 	{Value: everyone, Label: "Everyone"},
 }
 
@@ -120,7 +120,7 @@ func withPeriod(r ui.Route, period string) ui.Route {
 		return r.Set("show", "all").SetFlag("past", period == everyone)
 	case notMonth == nil:
 		r = r.Set("month", period)
-	case days > 0, period == standing.InNeed:
+	case days > 0, period == standing.InNeedPeriod:
 		r = r.Set("days", period)
 	}
 	return r.Set("show", "gaps")
@@ -135,7 +135,7 @@ func periodFilter(period string, day core.Date) roster.Filter {
 		return roster.Filter{Group: roster.Landing, Dates: month, Days: max(1, int(month.To-day))}
 	}
 	switch {
-	case isGroup(period), period == standing.InNeed:
+	case isGroup(period), period == standing.InNeedPeriod:
 		return roster.Filter{Group: roster.Group(period)}
 	case period == everyone:
 		return roster.Filter{Group: roster.Landing}

@@ -29,14 +29,14 @@ var (
 	}
 )
 
-func (s *screen) captureAll() forms.Reader { return s.capture(nil) }
+func (s *screen) captureAll() forms.ListReader { return s.capture(nil) }
 
-func (s *screen) captureTicked() (int, forms.Reader) {
+func (s *screen) captureTicked() (int, forms.ListReader) {
 	return len(s.selected()), s.capture(maps.Clone(s.ticked))
 }
 
 // capture reads everyone who is listed, or only some of them.
-func (s *screen) capture(only map[core.ID]bool) forms.Reader {
+func (s *screen) capture(only map[core.ID]bool) forms.ListReader {
 	saved, f := &screen{desk: s.desk, route: s.route}, s.filter()
 	f.First = math.MaxInt
 	headings, filters := dueHeadings, s.filterLabels()
@@ -88,8 +88,8 @@ func (s *screen) savedCells(p *roster.Person, starter arrivals.Starter) map[stri
 	ref, team := s.desk.Reference(), savefile.StarterCells(starter)
 	cells := map[string]report.Cell{
 		"Name":              report.Text(p.Name),
-		"Landing date":      savefile.Day(p.Lands.Date()),
-		"Time":              savefile.LandingTime(p.Lands),
+		"Landing date":      savefile.DayCell(p.Lands.Date()),
+		"Time":              savefile.LandingTimeCell(p.Lands),
 		"Airport":           report.Text(p.Airport),
 		"Flight":            report.Text(p.Flight),
 		"Staff group":       report.Text(ref.StaffGroupLabel(p.StaffGroup)),
@@ -102,15 +102,15 @@ func (s *screen) savedCells(p *roster.Person, starter arrivals.Starter) map[stri
 	}
 	cells["Job"] = report.Text(ref.StaffGroupLabel(core.PlainGroup(p.StaffGroup))) // a manager need not know of a refugee
 	if p.InUK {
-		cells["Time"], cells["Airport"] = report.Text(""), report.Text(arrivals.Label)
+		cells["Time"], cells["Airport"] = report.Text(""), report.Text(arrivals.InUKLabel)
 	}
 	if p.Nights > 0 {
 		cells["Nights"] = report.Int(int64(p.Nights))
 	}
 	for _, n := range needs {
-		cells[n.title] = report.Text(forms.Words(statusCell(n.want, s.travel.corrected(p, n.want, p.Ready[n.want]))))
+		cells[n.title] = report.Text(forms.CellWords(statusCell(n.want, s.travel.corrected(p, n.want, p.Ready[n.want]))))
 	}
-	cells["Notes"] = report.Text(forms.Words(s.notesCell(p, p.Lacks, s.travel.known[p.Arrival].Note)))
+	cells["Notes"] = report.Text(forms.CellWords(s.notesCell(p, p.Lacks, s.travel.known[p.Arrival].Note)))
 	return cells
 }
 
@@ -119,7 +119,7 @@ func (s *screen) filterLabels() []string {
 	if s.list.OtherDates {
 		period = nil
 	}
-	labels := append(forms.Filters(s.route.Get("text"), period, s.trust), s.lead.words()...)
+	labels := append(forms.FilterWords(s.route.Get("text"), period, s.trust), s.lead.words()...)
 	for _, c := range chips {
 		if s.route.Get(c.key) == "yes" {
 			labels = append(labels, c.label)

@@ -15,7 +15,6 @@ import (
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/internal/test/pdftest"
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
@@ -119,7 +118,7 @@ func TestEachWardManagerGetsOnlyHerOwnStarters(t *testing.T) {
 	for _, file := range files {
 		pdf, err := os.ReadFile(filepath.Join(desk.Pick, file.Name()))
 		expect.NoError(t, err)
-		page := pdftest.Pages(t, string(pdf))[0]
+		page := expect.PDFPages(t, string(pdf))[0]
 		expect.Lacks(t, page, "Search")
 		_, rows, _ := strings.Cut(page, "Name Job First working day Recruitment lead ")
 		rows, _, _ = strings.Cut(rows, " "+desk.Me().System)

@@ -8,6 +8,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"settle.example/settle/app/ui"
+	"settle.example/settle/app/ui/forms"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace/arrivals"
@@ -21,7 +22,7 @@ import (
 type Data interface {
 	asplanned.Source
 	roster.Source
-	standing.Data
+	forms.TeamData
 	travel.Source
 	ArrivalLeads(ctx context.Context, org string) (map[core.ID]string, error)
 	Starters(ctx context.Context, arrivals []core.ID) (map[core.ID]arrivals.Starter, error)
@@ -99,7 +100,7 @@ func (s *screen) Content() fyne.CanvasObject {
 	if s.leads() {
 		s.header.SetActions(s.actions()...)
 		s.buildFollowUps()
-		tabs = xwidget.Row(0, xwidget.Grow(standing.ArrivalChoices(s.desk, "gaps")), s.next.calls, s.next.confirm)
+		tabs = xwidget.Row(0, xwidget.Grow(standing.ArrivalTabs(s.desk, "gaps")), s.next.calls, s.next.confirm)
 		filters = append(filters, s.filterBar())
 		s.grid.AddTicks(func(row int) bool { return s.ticked[s.shown[row].Arrival] }, s.tick)
 		edges.Top, edges.Bottom = xwidget.VBox(0, s.otherDates, s.buildBar()), xwidget.Row(0, s.more)

@@ -97,8 +97,8 @@ func (s *screen) recordPlanned(kind asplanned.Kind) bulkAction {
 		day := core.DateOf(s.desk.Now())
 		return slices.DeleteFunc(slices.Clone(people), func(p *roster.Person) bool { return p.Lands.Date() > day })
 	}
-	open := func(people []*roster.Person) { forms.PlannedformOpen(s.desk, s.data, kind, roster.IDs(people)...) }
-	return bulkAction{forms.PlannedformLabel(kind), landed, open}
+	open := func(people []*roster.Person) { forms.OpenAsPlanned(s.desk, s.data, kind, roster.IDs(people)...) }
+	return bulkAction{forms.AsPlannedLabel(kind), landed, open}
 }
 
 // selected leaves out anyone whom the search hides, so that nothing is done for somebody out of sight.

@@ -60,7 +60,7 @@ func sharedSteps(ctx context.Context, data Data, people []*roster.Person) (all [
 
 func (s *screen) markSteps(people []*roster.Person) {
 	read := func(ctx context.Context) ([]sharedStep, error) { return sharedSteps(ctx, s.data, people) }
-	ui.DeskworkLoad(s.desk, new(ui.Latest), read, func(steps []sharedStep) {
+	ui.LoadOrFail(s.desk, new(ui.Latest), read, func(steps []sharedStep) {
 		if len(steps) == 0 {
 			s.desk.Toast("No steps can be marked as done together. Select a name to see that person’s steps.", nil)
 			return

@@ -204,7 +204,7 @@ func TestPeopleInTheUKCanStartEarlier(t *testing.T) {
 	var last core.ID
 	for _, days := range []int{20, 100} {
 		last = w.Do(w.office, w.arrival("Su", "RA2", days)).Subjects[0]
-		w.Do(w.office, arrivals.Start{Arrival: last, FirstDay: core.DateOf(w.Now) + core.Date(days), InUK: true})
+		w.Do(w.office, arrivals.SetFirstWorkingDay{Arrival: last, FirstDay: core.DateOf(w.Now) + core.Date(days), InUK: true})
 	}
 	desk := w.open(w.office, "text=Su")
 	selectAll(desk)

@@ -11,7 +11,6 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/forms"
 	"settle.example/settle/app/ui/listing"
-	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/arrivals/roster"
@@ -53,7 +52,7 @@ func (s *screen) markPacksSent(people []*roster.Person) {
 }
 
 func (s *screen) arrangePickups(people []*roster.Person) {
-	forms.ForAll(s.desk, roster.IDs(people), ui.ActForm{
+	forms.PickupForAll(s.desk, roster.IDs(people), ui.ActForm{
 		Title: "Have you arranged a pickup for " + countPeople(len(people)) + "?", Verb: "Mark as arranged",
 		Body: "You have selected " + namesOf(people) + ". Settle will stop reminding you to find a driver. " +
 			"Leave the firm empty to keep the taxi that each person already has, such as one from your list.",
@@ -81,7 +80,7 @@ func (s *screen) setFirstDay(people []*roster.Person) {
 					"remove them from your selection.")
 			}
 			return forEach(people, func(p *roster.Person) command.Command {
-				return arrivals.Start{Arrival: p.Arrival, FirstDay: start}
+				return arrivals.SetFirstWorkingDay{Arrival: p.Arrival, FirstDay: start}
 			})
 		},
 	}.Show(s.desk)
@@ -140,7 +139,7 @@ func (s *screen) nameTeam(people []*roster.Person) {
 func (s *screen) offerColleagues(member *xwidget.Select, role core.TeamRole, people []*roster.Person) {
 	org, arrivals := people[0].Org, roster.IDs(people)
 	read := func(ctx context.Context) ([]xwidget.Option, error) {
-		return standing.Read(ctx, s.data, s.desk.Reference(), role, org, arrivals...)
+		return forms.ReadTeamOptions(ctx, s.data, s.desk.Reference(), role, org, arrivals...)
 	}
 	ui.Load(s.desk.Work(), &s.members, read, func(options []xwidget.Option, err error) {
 		member.SetOptions(options)

@@ -6,7 +6,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"settle.example/settle/app/ui"
-	"settle.example/settle/app/ui/standing"
+	"settle.example/settle/app/ui/forms"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace/core"
 )
@@ -74,7 +74,7 @@ func (s *screen) buttons() (all []fyne.CanvasObject) {
 	s.addLinks(&t)
 	s.addEmails(&t)
 	if s.b.pay.MayChange && s.goesAhead() {
-		t.add(!s.b.pay.Recorded(), "Change who pays", func() { standing.EditWhoPays(s.desk, s.b.pay) })
+		t.add(!s.b.pay.Recorded(), "Change who pays", func() { forms.EditWhoPays(s.desk, s.b.pay) })
 	}
 	if s.hasWayIn() && s.b.Side != core.SideHost {
 		t.add(false, "Copy address and phone", s.copyAddress)

@@ -22,12 +22,12 @@ func (s *screen) agreement() {
 	content := xwidget.VBox(look.Space16, paragraph(rooms.RuleText(s.today(), "agreement")+" The file is not "+
 		"encrypted, so only share it with the host and the guest."),
 		xwidget.NewField("Format", "", choose))
-	page := report.AgreementWith(&s.b.BookingDetail, &s.b.room, s.b.pay.ForAgreement(), s.desk.Me().System, s.desk.Now()).MadeBy(s.desk.Me())
+	page := report.Agreement(&s.b.BookingDetail, &s.b.room, s.b.pay.ForAgreement(), s.desk.Me().System, s.desk.Now()).MadeBy(s.desk.Me())
 	if warning := report.PDFWarning(page); warning != "" {
 		content.Add(xwidget.NewBanner(xwidget.BannerWarning, "", warning))
 	}
 	if len(s.b.notices) > 0 && s.b.notices[0].LeftEarly {
-		content.Add(xwidget.NewBanner(xwidget.BannerWarning, "Before you share it with the host", notice.CheckSafe))
+		content.Add(xwidget.NewBanner(xwidget.BannerWarning, "Before you share it with the host", notice.CheckSafeToTell))
 	}
 	if report.Unprintable(page) != "" {
 		choose.SetValue("html")
@@ -46,7 +46,7 @@ func (s *screen) saveAgreement(page report.Report, format string) {
 		write = report.WriteHTML
 	}
 	name := "agreement-" + s.b.Dates.From.String() + "." + format
-	file := ui.File{Title: "Save the agreement", Name: name, What: "The agreement"}
+	file := ui.FileToSave{Title: "Save the agreement", Name: name, What: "The agreement"}
 	file.Save(s.desk, func(ctx context.Context, path string) error {
 		return ui.WriteExport(ctx, s.desk, export, path, file.What, func(w io.Writer) error { return write(w, page) })
 	})

@@ -4,8 +4,8 @@ import (
 	"testing"
 
 	"settle.example/settle/app/screen/booking"
+	"settle.example/settle/app/screen/smallscheme"
 	"settle.example/settle/app/ui"
-	"settle.example/settle/app/ui/smallscheme"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/bookings"
@@ -15,7 +15,7 @@ import (
 )
 
 func roomsFree(s *smallscheme.Scheme, nights core.Range) int {
-	hits, err := s.Founder.FindRooms(s.T.Context(), core.RoomSearch{Dates: nights})
+	hits, err := s.Founder.FindRooms(s.T.Context(), bookings.RoomSearch{Dates: nights})
 	expect.NoError(s.T, err)
 	return len(hits)
 }

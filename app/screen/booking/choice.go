@@ -92,7 +92,7 @@ func (s *screen) offerPage(guest core.ID) {
 func (s *screen) savePage(guest core.ID) {
 	phone, now := s.desk.Setting(ui.SettingPhone), s.desk.Now()
 	name := "room-" + s.b.Dates.From.String() + "-" + guest.String()[:6] + ".html" // a cohort shares the date
-	file := ui.File{
+	file := ui.FileToSave{
 		Title: "Save the page", Name: name, What: "The page",
 		Advice: "Check it and its photos before you send it.",
 	}

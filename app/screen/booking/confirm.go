@@ -7,6 +7,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"settle.example/settle/app/ui"
+	"settle.example/settle/app/ui/forms"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace/bookings"
@@ -31,7 +32,7 @@ func (s *screen) openIfAsked() {
 		s.change()
 		s.newDates = core.Range{}
 	case first == "payer" && s.b.pay.MayChange:
-		standing.EditWhoPays(s.desk, s.b.pay)
+		forms.EditWhoPays(s.desk, s.b.pay)
 	case first == "accept" && s.can(core.ActAccept) && !s.b.AwaitsGuest:
 		s.accept()
 	case first == "decline" && s.can(core.ActDecline):
@@ -88,9 +89,9 @@ func (s *screen) askForAddress(q *ui.ActForm) {
 	address.MaxLength = core.MaxLine
 	f := xwidget.NewField("Address (optional)", "If you know the address, enter it now, including the postcode", address)
 	q.Content = append(q.Content, f.WithKey("address"))
-	theCommand := q.Command
+	build := q.Command
 	q.Command = func() command.Command {
-		confirm := theCommand()
+		confirm := build()
 		if text := strings.TrimSpace(address.Text()); text != "" && confirm != nil {
 			give := rooms.GiveAddress{Rooms: []core.ID{s.b.Room}, Address: text}
 			return command.Batch{Commands: []command.Command{give, confirm}}

@@ -16,9 +16,9 @@ import (
 	"settle.example/settle/marketplace/caution"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/notice"
 	"settle.example/settle/marketplace/payment"
-	"settle.example/settle/marketplace/volunteers"
 )
 
 const changeLabel = "Change"
@@ -127,7 +127,7 @@ func (f *correctionForm) chosen() {
 	case !part.needsHost || !f.b.mayAgree:
 	case f.changesAlone():
 		f.agreed.SetChecked(true)
-		f.inputs.Add(paragraph(phonecall.Changes))
+		f.inputs.Add(paragraph(phonecall.OwnRoomChanges))
 	default:
 		f.inputs.Add(f.agreed)
 	}
@@ -160,13 +160,13 @@ func (f *correctionForm) preview() {
 	c, ready := f.read(false)
 	f.readOut.SetChecked(false) // the figures are about to change
 	pay := f.b.pay
-	ui.Load(f.desk.Work(), &f.previews, func(ctx context.Context) (*phonecall.Preview, error) {
+	ui.Load(f.desk.Work(), &f.previews, func(ctx context.Context) (*phonecall.CorrectionPreview, error) {
 		if !ready {
 			return nil, nil
 		}
-		p, err := phonecall.LoadAssumingArrival(ctx, f.data, c, pay)
+		p, err := phonecall.PreviewAssumingArrival(ctx, f.data, c, pay)
 		return &p, err
-	}, func(p *phonecall.Preview, err error) {
+	}, func(p *phonecall.CorrectionPreview, err error) {
 		f.outcome.Objects, f.call.Objects, f.cautions = nil, nil, nil
 		switch {
 		case err != nil:
@@ -180,7 +180,7 @@ func (f *correctionForm) preview() {
 	})
 }
 
-func (f *correctionForm) showOutcome(c bookings.CorrectBooking, p phonecall.Preview) {
+func (f *correctionForm) showOutcome(c bookings.CorrectBooking, p phonecall.CorrectionPreview) {
 	if !p.Changes {
 		f.unchanged = c
 	}
@@ -203,7 +203,7 @@ func (f *correctionForm) showOutcome(c bookings.CorrectBooking, p phonecall.Prev
 }
 
 // beforeAndAfter lists what would change, and is hidden if nothing would.
-func beforeAndAfter(p phonecall.Preview) fyne.CanvasObject {
+func beforeAndAfter(p phonecall.CorrectionPreview) fyne.CanvasObject {
 	table := xwidget.VBox(0)
 	line := func(label string, before, after fyne.CanvasObject) {
 		table.Add(xwidget.TopRow(0, rowLabel(label), xwidget.Grow(xwidget.Columns(2, 90, look.Space8, before, after))))
@@ -231,7 +231,7 @@ func (s *screen) readCorrections(ctx context.Context, b *pageData) error {
 	return s.data.WithView(ctx, func(v command.View) error {
 		room := core.Room{Facts: b.room.Facts}
 		forHost, _ := room.Sides(v.System(), &b.Fold, v.Actor(), core.DateOf(v.Now()))
-		inPerson, err := volunteers.AnswersInPerson(v, room.Facts.Host)
+		inPerson, err := members.AnswersInPerson(v, room.Facts.Host)
 		b.mayAgree = forHost && !inPerson
 		return err
 	})

@@ -9,7 +9,7 @@ import (
 
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
-	"settle.example/settle/app/ui/standing"
+	"settle.example/settle/app/ui/forms"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/core"
@@ -175,7 +175,7 @@ func (f *correctionForm) rentQuestions(label string, notBefore core.Date) slipPa
 }
 
 func (f *correctionForm) payer() slipPart {
-	questions, read := standing.WhoPaysQuestions(f.b.pay, f.preview)
+	questions, read := forms.WhoPaysQuestions(f.b.pay, f.preview)
 	return slipPart{content: questions, fill: func(c *bookings.CorrectBooking, mark bool) bool {
 		c.Pays = read(mark)
 		return c.Pays != nil

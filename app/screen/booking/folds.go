@@ -12,7 +12,6 @@ import (
 	"settle.example/settle/app/ui/parts"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/history"
 	"settle.example/settle/marketplace/nights"
@@ -28,8 +27,8 @@ func (s *screen) terms() section {
 		}
 		rows.Add(parts.List(s.priceFacts()...))
 		if !r.ID.IsZero() {
-			occupier, notice := rooms.Tenure(&r.Room, s.today())
-			rows.Add(listing.Dated(listing.Notes(occupier, notice, rooms.MoneyNote(&r.Room, s.b.Week, s.today())), s.today()))
+			occupier, notice := rooms.TenureNotes(&r.Room, s.today())
+			rows.Add(listing.Dated(listing.LawNotes(occupier, notice, rooms.MoneyNote(&r.Room, s.b.Week, s.today())), s.today()))
 		}
 		return rows
 	}}
@@ -38,7 +37,7 @@ func (s *screen) terms() section {
 func (s *screen) priceFacts() (facts []parts.Fact) {
 	add := func(label, value string) { facts = append(facts, parts.Fact{Label: label, Value: value}) }
 	if s.b.Agreed() && s.goesAhead() {
-		nights, total := bookings.Expected(&s.b.Fold)
+		nights, total := nights.Expected(&s.b.Fold)
 		add("Total rent", total.String()+" for "+plural.Of(nights.Nights(), "night"))
 	}
 	if nights, rent := nights.SleptBy(&s.b.Fold, s.today()); rent > 0 {
@@ -85,7 +84,7 @@ func (s *screen) loadHistory() {
 		if err != nil {
 			s.history.Objects = []fyne.CanvasObject{paragraph(core.Sentence(err)), xwidget.Row(0, compact("Try again", s.loadHistory))}
 		} else {
-			s.history.Objects = []fyne.CanvasObject{cards.Body(s.desk, lines)}
+			s.history.Objects = []fyne.CanvasObject{cards.HistoryBody(s.desk, lines)}
 		}
 		s.page.Refresh()
 	})

@@ -26,7 +26,7 @@ func (s *screen) Help() []ui.HelpSection {
 			"whether they would do it again. They never see each other’s answers. If someone says that they do not feel safe, " +
 			"Settle opens a safety incident."},
 	}
-	return ui.For(s.desk, everyone, []ui.HelpSection{
+	return ui.HelpFor(s.desk, everyone, []ui.HelpSection{
 		{Heading: "When a host answers by phone", Body: "Read out the dates and the rent, then record the host’s answer. " +
 			"To record several answers, select Requests in the menu."},
 		{Heading: "Asking the guest first", Body: "Open “Ask the guest”, save the page and send " +

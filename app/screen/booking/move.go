@@ -41,7 +41,7 @@ func (s *screen) readMovesFrom(ctx context.Context, b *pageData) error {
 func (s *screen) move() {
 	b, nights := s.b.BookingDetail, s.remainingStay().Dates
 	read := func(ctx context.Context) ([]bookings.BookingRow, error) { return s.agreedBookings(ctx, &b) }
-	ui.DeskworkLoad(s.desk, &s.moves, read, func(rows []bookings.BookingRow) {
+	ui.LoadOrFail(s.desk, &s.moves, read, func(rows []bookings.BookingRow) {
 		seen := map[core.ID]bool{s.b.Booking: true}
 		rows = slices.DeleteFunc(rows, func(r bookings.BookingRow) bool {
 			again := seen[r.Booking]
@@ -82,7 +82,7 @@ func (s *screen) moveFrom(old core.ID) {
 		f.old, err = s.data.BookingDetail(ctx, old)
 		return f, err
 	}
-	ui.DeskworkLoad(s.desk, &s.moves, read, (*moveForm).show)
+	ui.LoadOrFail(s.desk, &s.moves, read, (*moveForm).show)
 }
 
 // moveForm only ends the old stay when the user says so, because its host will see that.

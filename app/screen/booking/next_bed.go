@@ -30,7 +30,7 @@ func (s *screen) askWhereNext(was core.Date) {
 	}
 	id, stay := s.ownGuest(), s.remainingStay()
 	read := func(ctx context.Context) (arrivals.ArrivalDetail, error) { return s.data.ArrivalDetail(ctx, id) }
-	ui.DeskworkLoad(s.desk, new(ui.Latest), read, func(guest arrivals.ArrivalDetail) {
+	ui.LoadOrFail(s.desk, new(ui.Latest), read, func(guest arrivals.ArrivalDetail) {
 		i := slices.IndexFunc(guest.Bookings, func(b bookings.BookingRow) bool { return b.Booking == s.id })
 		if i < 0 || guest.Bookings[i].ArrivedOn.IsZero() {
 			return

@@ -34,8 +34,8 @@ const (
 // remainingStay returns the stay that another room must cover: the remaining nights, near the workplace.
 func (s *screen) remainingStay() listing.Stay {
 	stay := listing.Stay{Arrival: s.b.Arrival, Dates: s.b.Dates, Near: s.b.Fold.Facts.Site, Instead: s.b.Booking}
-	if theGuests := s.b.plan.Guests; s.b.Gap.Cause == command.CauseMoved && s.b.ArrivedOn.IsZero() && len(theGuests) == 1 && !theGuests[0].Lands.IsZero() {
-		from := guests.NightOf(theGuests[0].Lands) // the booked dates are what no longer fits
+	if planned := s.b.plan.Guests; s.b.Gap.Cause == command.CauseMoved && s.b.ArrivedOn.IsZero() && len(planned) == 1 && !planned[0].Lands.IsZero() {
+		from := guests.NightOf(planned[0].Lands) // the booked dates are what no longer fits
 		stay.Dates = core.Range{From: from, To: from + core.Date(stay.Dates.Nights())}
 	}
 	if stay.Dates.From < s.today() {
@@ -119,7 +119,7 @@ func (s *screen) otherBeds(hits []bookings.RoomHit) fyne.CanvasObject {
 // seek asks for other rooms, the best first.
 func (s *screen) seek(show func([]bookings.RoomHit, error)) {
 	stay := s.remainingStay()
-	search := core.RoomSearch{
+	search := bookings.RoomSearch{
 		Dates: stay.Dates, Guests: s.b.NeedsNow.Heads(s.b.People), For: s.b.Fold.Guests(), Suggest: true,
 		WithinKM: otherWithin, Limit: otherRooms + 1, ShortNotice: true,
 	}
@@ -166,7 +166,7 @@ func (s *screen) alternative(h bookings.RoomHit, guest bool) fyne.CanvasObject {
 	if h.HostName != "" && h.HostName == s.b.HostName {
 		words.Add(xwidget.Row(0, xwidget.NewTag(look.Warning, "Same host")))
 	}
-	standing.AddTo(words, h.Findings)
+	standing.AddFitTags(words, h.Findings)
 	if h.Warning != "" {
 		words.Add(xwidget.NewBanner(xwidget.BannerWarning, "", h.Warning))
 	}
@@ -252,7 +252,7 @@ func (s *screen) reportFirst() fyne.CanvasObject {
 		"Report a safety problem first, or this host could trace the new room.")
 	warning.AddBelow(compact("Report a problem", func() {
 		s.closeRooms()
-		forms.Report(s.desk, s.data, safety.Report{Booking: s.id, Kind: safety.KindSafety}, nil)
+		forms.ReportProblem(s.desk, s.data, safety.Report{Booking: s.id, Kind: safety.KindSafety}, nil)
 	}))
 	return warning
 }

@@ -56,7 +56,7 @@ func (s *screen) warnings() (all []fyne.CanvasObject) {
 	if banner, ok := s.clearanceBanner(); ok {
 		all = append(all, banner)
 	}
-	all = append(all, standing.Banners(s.desk, s.b.warnings, s.id)...)
+	all = append(all, standing.WarningBanners(s.desk, s.b.warnings, s.id)...)
 	for _, n := range s.b.notices {
 		if n.LeftEarly && n.Call != "" && s.hasNotices() {
 			warn("Before you contact the host", n.Call)
@@ -67,7 +67,7 @@ func (s *screen) warnings() (all []fyne.CanvasObject) {
 		warn("Wait for the guest’s details before you accept",
 			"Their name, their needs and any note will appear after their lead’s computer has connected.")
 	}
-	if d := bookings.BookingDispute(&s.b.Fold); d != nil && s.b.Side == core.SideGuest {
+	if d := bookings.DisputeOf(&s.b.Fold); d != nil && s.b.Side == core.SideGuest {
 		warn("The records of this stay disagree", d.Words("Someone"), xwidget.VBox(2, ui.WayButtons(s.desk, d.Ways)...))
 	}
 	if len(s.b.Cautions) > 0 { // needs can change after a booking is confirmed

@@ -16,10 +16,10 @@ import (
 )
 
 func (s *screen) readPayment(ctx context.Context, b *pageData) (err error) {
-	if b.pay, err = payment.Read(ctx, s.data, &b.BookingDetail); err != nil || !b.pay.Recorded() {
+	if b.pay, err = payment.ReadStay(ctx, s.data, &b.BookingDetail); err != nil || !b.pay.Recorded() {
 		return err
 	}
-	b.rent, err = payment.OfStay(ctx, s.data, &b.BookingRow)
+	b.rent, err = payment.ReadAmounts(ctx, s.data, &b.BookingRow)
 	return err
 }
 
@@ -28,7 +28,7 @@ func (s *screen) rows() payment.Rows { return s.stay().Rows(s.reader()) }
 
 func (s *screen) stay() payment.Stay {
 	if s.b.pay.Booking.IsZero() {
-		return payment.Of(bookings.PaymentFacts{}, &s.b.BookingDetail, nil)
+		return payment.StayOf(bookings.PaymentFacts{}, &s.b.BookingDetail, nil)
 	}
 	return s.b.pay
 }
@@ -49,7 +49,7 @@ func (s *screen) payerFact(rows payment.Rows, row payment.Row) parts.Fact {
 	if row == rows.Trust && s.b.GuestOrg != s.b.HostOrg {
 		row.Detail += ", paid by " + s.b.pay.Trust
 	}
-	return parts.Terms(row)[0]
+	return parts.FactsOfTerms(row)[0]
 }
 
 // payers says who pays and what has been paid, unless the stay will not happen.
@@ -72,11 +72,11 @@ func (s *screen) payers(rows payment.Rows) []fyne.CanvasObject {
 	if facts = append(facts, payments(rent)...); len(facts) == 0 {
 		return nil
 	}
-	return []fyne.CanvasObject{xwidget.NewRule(), parts.Rows(facts...), parts.Sentences(cards.Facts(s.b.plan.ToDo...)...)}
+	return []fyne.CanvasObject{xwidget.NewRule(), parts.Rows(facts...), parts.Sentences(cards.PlanFacts(s.b.plan.ToDo...)...)}
 }
 
 // payments adds up what the trust has paid, and gives every other amount a row.
-func payments(rent payment.RentpaidAmounts) (facts []parts.Fact) {
+func payments(rent payment.Amounts) (facts []parts.Fact) {
 	if paid := rent.Total(payment.Paid); paid != 0 {
 		facts = append(facts, parts.Fact{Label: "Trust has paid", Value: payment.Pounds(paid), Detail: lastPaid(rent)})
 	}
@@ -94,7 +94,7 @@ func payments(rent payment.RentpaidAmounts) (facts []parts.Fact) {
 }
 
 // lastPaid is empty unless every payment has a date.
-func lastPaid(rent payment.RentpaidAmounts) string {
+func lastPaid(rent payment.Amounts) string {
 	var days []core.Date
 	for _, a := range rent {
 		if a.State == payment.Paid && a.Pence > 0 {

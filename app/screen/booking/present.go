@@ -46,7 +46,7 @@ const maxCorrectionDays = 731
 func (s *screen) arrived() {
 	last := s.today()
 	question, hint := "When did they arrive?", "Enter the date of their first night. If they arrived after midnight, enter the day before."
-	days := bookings.Days(&s.b.Fold)
+	days := bookings.StayDaysOf(&s.b.Fold)
 	if days.MovesIn > days.Paid.From && !days.Undecided {
 		question, hint = "First night to count", "Rent counts from "+days.Paid.From.Long()+". A later date lowers the rent."
 	}

@@ -20,7 +20,7 @@ import (
 func (s *screen) rightToRent() section {
 	st, b := s.b.State, &s.b.Fold
 	agreed := st == core.StateAccepted || st == core.StateConfirmed || st == core.StateArrived
-	check := bookings.RoomRightToRent(&s.b.room.Room, b, s.now())
+	check := bookings.RightToRentOf(&s.b.room.Room, b, s.now())
 	if s.b.room.ID.IsZero() || !agreed && (!check.Seen || b.ArrivedOn.IsZero()) {
 		return section{}
 	}

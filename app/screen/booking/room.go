@@ -9,7 +9,6 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/ui/parts"
-	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
@@ -80,7 +79,7 @@ func (s *screen) whoHasAddress() string {
 	case !s.b.State.Open():
 		return ""
 	case s.isHost():
-		return sharing + " " + standing.PhoneAlreadyShown
+		return sharing + " " + phoneAlreadyShown
 	}
 	return sharing
 }
@@ -120,3 +119,6 @@ func (s *screen) copyAddress() {
 	fyne.CurrentApp().Clipboard().SetContent(text.String())
 	s.desk.Toast("The address and contact details have been copied. Keep them private.", nil)
 }
+
+// phoneAlreadyShown follows any promise to a host about when a booking shows their phone number.
+const phoneAlreadyShown = "Your own trust’s leads and the coordinators can already see the phone number in your contact details."

@@ -41,7 +41,7 @@ func (s *screen) safetyAction() []fyne.CanvasObject {
 	if s.b.State == core.StateDraft {
 		return nil
 	}
-	report := forms.ReportButton(s.desk, s.data, safety.Report{Booking: s.id}, s.isOwnRoom())
+	report := forms.ReportProblemButton(s.desk, s.data, safety.Report{Booking: s.id}, s.isOwnRoom())
 	if b, ok := report.(*xwidget.Button); ok {
 		b.Kind = xwidget.Quiet
 	}
@@ -79,7 +79,7 @@ func (s *screen) questionButtons() (all []fyne.CanvasObject) {
 	offer := func(possible bool, label string, from core.Side) {
 		if stayed && possible {
 			all = append(all, compact(label, func() {
-				forms.Ask(s.desk, s.data, safety.Answers{Booking: s.id, From: from}, s.guestOptions())
+				forms.AskSafetyQuestions(s.desk, s.data, safety.Answers{Booking: s.id, From: from}, s.guestOptions())
 			}))
 		}
 	}
@@ -91,7 +91,7 @@ func (s *screen) questionButtons() (all []fyne.CanvasObject) {
 
 // askGuest puts the 3 questions to the guest whom the route names.
 func (s *screen) askGuest() {
-	forms.Ask(s.desk, s.data, safety.Answers{Booking: s.id, From: core.SideGuest, Guest: s.asked}, nil)
+	forms.AskSafetyQuestions(s.desk, s.data, safety.Answers{Booking: s.id, From: core.SideGuest, Guest: s.asked}, nil)
 }
 
 func (s *screen) answers(incidents []safety.Incident, buttons []fyne.CanvasObject) fyne.CanvasObject {
@@ -144,9 +144,9 @@ func (s *screen) explainSafety(choose *xwidget.Select, f *xwidget.Field, about f
 		case choose.Value() != core.ReasonSafety.String():
 			f.Hint = usual
 		case s.isOwnRoom():
-			f.Hint = forms.ReasonHint(core.SideGuest)
+			f.Hint = forms.SafetyReasonHint(core.SideGuest)
 		default:
-			f.Hint = forms.ReasonHint(about())
+			f.Hint = forms.SafetyReasonHint(about())
 		}
 		f.Refresh()
 		if dialog := s.desk.Window().Canvas().Overlays().Top(); dialog != nil {

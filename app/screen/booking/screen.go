@@ -37,7 +37,7 @@ type Data interface {
 	pack.Source
 	thanks.Source
 	Thread(ctx context.Context, about core.ID) ([]bookings.Letter, error)
-	FindRooms(ctx context.Context, s core.RoomSearch) ([]bookings.RoomHit, error)
+	FindRooms(ctx context.Context, s bookings.RoomSearch) ([]bookings.RoomHit, error)
 	Alternatives(ctx context.Context, booking core.ID) ([]bookings.RoomHit, error)
 	Organisations(ctx context.Context) ([]members.OrgRow, error)
 	Agenda(ctx context.Context, q today.Query) (today.Agenda, error)
@@ -50,7 +50,7 @@ type pageData struct {
 	letters []bookings.Letter
 	notices []notice.Notice
 	pay     payment.Stay
-	rent    payment.RentpaidAmounts
+	rent    payment.Amounts
 
 	mayAgree   bool // the user can record the host's agreement
 	packSent   bool // and still up to date

@@ -16,7 +16,6 @@ import (
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/history"
-	"settle.example/settle/marketplace/rooms"
 )
 
 // state returns the top of the booking's card: whose turn it is, the actions, and what happens next.
@@ -49,7 +48,7 @@ func (s *screen) nextStep() fyne.CanvasObject {
 
 // waitsFor names the computer or person that holds the booking up. It is nil if it would only repeat the heading.
 func (s *screen) waitsFor() fyne.CanvasObject {
-	plain := rooms.Turn{For: core.WaitsForHost, HostName: s.b.Turn.HostName}
+	plain := bookings.Turn{For: core.WaitsForHost, HostName: s.b.Turn.HostName}
 	switch words := s.b.Turn.Sentence(s.now()); {
 	case words == "" || words == plain.Sentence(s.now()):
 		return nil

@@ -67,7 +67,7 @@ func (s *screen) clearanceBanner() (fyne.CanvasObject, bool) {
 		return xwidget.NewBanner(xwidget.BannerWarning, "", "The guest is still booked into “"+other.RoomTitle+"”, which is not "+
 			"available. Record the move once they have left.", record), true
 	}
-	return forms.Warning(s.b.Clearance), s.b.Clearance.Warning() != ""
+	return forms.ClearanceWarning(s.b.Clearance), s.b.Clearance.Warning() != ""
 }
 
 // agreed are the states from which a guest can move.
@@ -75,7 +75,7 @@ var agreed = []core.BookingState{core.StateConfirmed, core.StateArrived}
 
 func (s *screen) stoppedBanner() fyne.CanvasObject {
 	if !s.b.feedback.ForGuest && s.b.Side != core.SideGuest {
-		return forms.Warning(s.b.Clearance)
+		return forms.ClearanceWarning(s.b.Clearance)
 	}
 	if t := s.b.nextStep; t != nil {
 		return xwidget.NewBanner(xwidget.BannerError, t.Title, strings.TrimSpace(t.Detail+" "+t.Also),

@@ -10,11 +10,10 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/rooms"
 )
 
 // turns loads the Turn of each booking that waits for another computer.
-func (s *screen) turns(ctx context.Context, rows []bookings.BookingRow) (map[core.ID]rooms.Turn, error) {
+func (s *screen) turns(ctx context.Context, rows []bookings.BookingRow) (map[core.ID]bookings.Turn, error) {
 	var ids []core.ID
 	for _, r := range rows {
 		if r.State == core.StateRequested || r.HasChange {
@@ -50,7 +49,7 @@ func (s *screen) firstConflict(ctx context.Context, c choices) (*standing.Confli
 func (s *screen) warn(c *standing.Conflict, n int) {
 	s.alarm.Objects = nil
 	if c != nil {
-		title := "Double booking: " + standing.Guest(c.Booking.BookingRow) + ", " + c.Booking.RoomTitle
+		title := "Double booking: " + standing.GuestName(c.Booking.BookingRow) + ", " + c.Booking.RoomTitle
 		words := c.Happened() + " " + c.Got()
 		see := ui.CompactButton(xwidget.Secondary, "View booking", func() { s.open(c.Booking.Booking) })
 		acts := []fyne.CanvasObject{see}

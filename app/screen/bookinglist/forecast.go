@@ -42,10 +42,10 @@ func (s *screen) forecastView(outlook cohort.Outlook, hiddenRooms string) fyne.C
 }
 
 // shortPlaces gathers the months of each group of hospitals, with the earliest shortage first.
-func shortPlaces(outlook cohort.Outlook) (places [][]cohort.Group) {
+func shortPlaces(outlook cohort.Outlook) (places [][]cohort.HospitalGroup) {
 	for _, month := range outlook.Months {
 		for _, g := range month.Groups {
-			i := slices.IndexFunc(places, func(months []cohort.Group) bool { return slices.Equal(months[0].Hospitals, g.Hospitals) })
+			i := slices.IndexFunc(places, func(months []cohort.HospitalGroup) bool { return slices.Equal(months[0].Hospitals, g.Hospitals) })
 			if i < 0 {
 				i, places = len(places), append(places, nil)
 			}
@@ -56,8 +56,8 @@ func shortPlaces(outlook cohort.Outlook) (places [][]cohort.Group) {
 }
 
 // shortPlace describes the worst night that some hospitals have.
-func (s *screen) shortPlace(months []cohort.Group) fyne.CanvasObject {
-	worst := slices.MaxFunc(months, func(a, b cohort.Group) int { return a.Short - b.Short })
+func (s *screen) shortPlace(months []cohort.HospitalGroup) fyne.CanvasObject {
+	worst := slices.MaxFunc(months, func(a, b cohort.HospitalGroup) int { return a.Short - b.Short })
 	rooms := "no rooms"
 	if n := len(worst.Arrivals) - worst.Short; n > 0 {
 		rooms = plural.Of(n, "room")

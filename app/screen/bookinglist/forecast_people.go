@@ -21,7 +21,7 @@ func (s *screen) peopleButton(arrivals []core.ID) fyne.CanvasObject {
 		return slices.DeleteFunc(rows, func(r guests.ArrivalRow) bool { return !slices.Contains(arrivals, r.Arrival) }), err
 	}
 	return ui.CompactButton(xwidget.Secondary, "View "+people(len(arrivals)), func() {
-		ui.DeskworkLoad(s.desk, &s.listing, read, func(rows []guests.ArrivalRow) {
+		ui.LoadOrFail(s.desk, &s.listing, read, func(rows []guests.ArrivalRow) {
 			s.showPeople(arrivals, rows)
 		})
 	})

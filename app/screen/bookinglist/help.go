@@ -13,14 +13,14 @@ func (s *screen) Help() []ui.HelpSection {
 		{Heading: "Deadlines", Body: "A host has 3 working days to answer, or less if the stay starts soon. " +
 			"The lead then has up to 3 working days to confirm. If either deadline is missed, the request expires, even if " +
 			"Settle is closed. A deadline turns red when there is less than a day left."},
-		{Heading: "Double bookings", Body: ui.DoubleBookings},
+		{Heading: "Double bookings", Body: ui.DoubleBookingsHelp},
 		{Heading: "Waiting for another computer", Body: "To prevent double bookings, each room’s calendar is managed by " +
 			"one computer. A booking may need to wait until that computer connects, and will then update automatically. " +
 			"The booking shows whose computer it is and when it last connected."},
 		{Heading: "Which bookings you can see", Body: "You can see your own bookings, and the bookings of any organisation " +
 			"you are responsible for. You can only see a guest’s name if you manage their booking. Otherwise you see an alias."},
 	}
-	return ui.For(s.desk, everyone, []ui.HelpSection{
+	return ui.HelpFor(s.desk, everyone, []ui.HelpSection{
 		{Heading: "Book from the chart", Body: "People who need a bed in the next 5 weeks come first. Select a person to see " +
 			"the available rooms, then select the outlined nights to book. A room only “suits” someone if there is nothing left for you to check, " +
 			"such as a note about them. “Phone first” means that the room is empty, " +

@@ -20,13 +20,12 @@ import (
 	"settle.example/settle/assets"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/rooms"
 )
 
 // row is a booking with its Turn.
 type row struct {
 	bookings.BookingRow
-	turn rooms.Turn
+	turn bookings.Turn
 }
 
 // list is the view as rows.
@@ -44,7 +43,7 @@ type list struct {
 func newList(s *screen) *list {
 	l := &list{s: s, count: xwidget.NewText(xwidget.Strong, ""), hold: container.NewStack()}
 	l.build()
-	save := forms.Button(s.desk, savefile.Bookings, l.capture)
+	save := forms.SaveListButton(s.desk, savefile.BookingList, l.capture)
 	save.Compact = true
 	top := xwidget.Row(look.Space8, xwidget.Grow(l.count), save)
 	l.root = xwidget.NewPlainCard(xwidget.Frame(xwidget.Edges{Top: xwidget.Bar(top)}, l.hold))
@@ -163,16 +162,16 @@ func (l *list) columns() []xwidget.Column[row] {
 }
 
 func (s *screen) nightsCell(r row) xwidget.Cell {
-	count := xwidget.CountOf(bookings.Nights(r.BookingRow), "night", "nights")
-	return xwidget.Cell{Text: nights(bookings.Dates(r.BookingRow), s.desk.Now()), Secondary: count}
+	count := xwidget.CountOf(bookings.ShownNights(r.BookingRow), "night", "nights")
+	return xwidget.Cell{Text: nights(bookings.ShownDates(r.BookingRow), s.desk.Now()), Secondary: count}
 }
 
-func (s *screen) trust(code string) string { return assets.Short(s.orgs.Name(code)) }
+func (s *screen) trust(code string) string { return assets.ShortOrgName(s.orgs.Name(code)) }
 
 // briefStatus also marks a change, or an overdue arrival or departure, because a narrow list hides the next step.
 func (s *screen) briefStatus(r row) xwidget.Cell {
 	cell := parts.QuietCell(xwidget.TagCell(s.mark(r.BookingRow)))
-	_, urgency := standing.Next(r.BookingRow, s.desk.Now())
+	_, urgency := standing.NextStep(r.BookingRow, s.desk.Now())
 	switch {
 	case cell.Tag != "":
 	case r.HasChange:
@@ -186,7 +185,7 @@ func (s *screen) briefStatus(r row) xwidget.Cell {
 // statusCell is for a saved list, which has room to say how a booking was accepted.
 func (s *screen) statusCell(r row) xwidget.Cell {
 	tone, tag := s.mark(r.BookingRow)
-	return xwidget.Cell{Tag: tag, Tone: tone, Secondary: listing.Lower(standing.How(r.BookingRow))}
+	return xwidget.Cell{Tag: tag, Tone: tone, Secondary: listing.Lower(standing.HowAccepted(r.BookingRow))}
 }
 
 func (s *screen) nextCell(r row) xwidget.Cell {
@@ -205,7 +204,7 @@ func routeSort(key string) string {
 }
 
 func (l *list) guestCell(r row) xwidget.Cell {
-	cell := xwidget.Cell{Text: standing.Guest(r.BookingRow), Bold: true}
+	cell := xwidget.Cell{Text: standing.GuestName(r.BookingRow), Bold: true}
 	if r.GuestOrg != l.s.desk.Me().Org {
 		cell.Secondary = l.s.trust(r.GuestOrg)
 	}
@@ -214,7 +213,7 @@ func (l *list) guestCell(r row) xwidget.Cell {
 
 // next returns what happens next with a booking, and by when.
 func next(r row, now time.Time) xwidget.Cell {
-	text, _ := standing.Next(r.BookingRow, now)
+	text, _ := standing.NextStep(r.BookingRow, now)
 	c := xwidget.Cell{Text: text}
 	switch waits := r.HasChange || r.State == core.StateRequested || r.State == core.StateAccepted; {
 	case text == "":
@@ -232,7 +231,7 @@ func next(r row, now time.Time) xwidget.Cell {
 
 // outcome describes the outcome of an ended booking.
 func outcome(r bookings.BookingRow) string {
-	switch slept := bookings.Nights(r); {
+	switch slept := bookings.ShownNights(r); {
 	case slept == 0:
 		return "Did not stay"
 	case r.LeftOn.IsZero():

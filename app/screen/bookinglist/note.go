@@ -33,7 +33,7 @@ type stayChoices struct {
 func (s *screen) noteStay() {
 	today := core.DateOf(s.desk.Now())
 	own := !s.desk.Me().Roles.Has(core.RoleLead | core.RoleCoordinator)
-	ui.DeskworkLoad(s.desk, &s.noting, func(ctx context.Context) (c stayChoices, err error) {
+	ui.LoadOrFail(s.desk, &s.noting, func(ctx context.Context) (c stayChoices, err error) {
 		rooms, err := s.data.Rooms(ctx, rooms.RoomFilter{Mine: own, Limit: mostChoices})
 		if err != nil {
 			return c, err
@@ -50,7 +50,7 @@ func (s *screen) noteStay() {
 		slices.SortStableFunc(people, func(a, b guests.ArrivalRow) int { return int(away(a) - away(b)) })
 		c.nights = map[string]core.Range{}
 		for _, a := range people {
-			if needed := listing.For(a).Dates; needed.Valid() && needed.From < today && a.Booking.IsZero() {
+			if needed := listing.StayFor(a).Dates; needed.Valid() && needed.From < today && a.Booking.IsZero() {
 				c.nights[a.Arrival.String()] = needed
 			}
 			c.people = append(c.people, xwidget.Option{Value: a.Arrival.String(), Label: a.Name, Note: "arrival date " + a.At.Date().Long()})

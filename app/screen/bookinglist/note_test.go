@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"settle.example/settle/app/screen/bookinglist"
-	"settle.example/settle/app/ui/smallscheme"
+	"settle.example/settle/app/screen/smallscheme"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/bookings"
@@ -27,6 +27,6 @@ func TestAPastStayThatHasNotEndedBecomesOneBooking(t *testing.T) {
 	expect.NoError(t, err)
 	expect.Len(t, rows, 1)
 	expect.Equal(t, rows[0].State, core.StateArrived)
-	expect.Equal(t, bookings.Dates(rows[0]), nights)
+	expect.Equal(t, bookings.ShownDates(rows[0]), nights)
 	expect.Equal(t, d.LastDialog().Closed, true)
 }

@@ -16,11 +16,11 @@ var savedHeadings = []string{
 	"Guest", "Staff group", "Trust", "Room", "Host", "First night", "Leaving date", "Nights", "Weekly rent", "Status", "Next step",
 }
 
-// capture is for [forms.Button].
-func (l *list) capture() forms.Reader {
+// capture is for [forms.SaveListButton].
+func (l *list) capture() forms.ListReader {
 	s, query := l.s, l.query()
 	saved := &screen{desk: s.desk, orgs: s.orgs, stopped: s.stopped}
-	filters := forms.Filters(s.c.text, s.filters.whose, s.filters.state, s.filters.month)
+	filters := forms.FilterWords(s.c.text, s.filters.whose, s.filters.state, s.filters.month)
 	return func(ctx context.Context) (savefile.List, error) {
 		file := savefile.List{Filters: filters, Headings: savedHeadings}
 		rows, err := l.read(ctx, query)
@@ -32,11 +32,11 @@ func (l *list) capture() forms.Reader {
 }
 
 func (s *screen) savedRow(r row) []report.Cell {
-	stay := bookings.Dates(r.BookingRow)
+	stay := bookings.ShownDates(r.BookingRow)
 	return slices.Concat(
-		savefile.Texts(standing.Guest(r.BookingRow), s.desk.Reference().StaffGroupLabel(r.Group), s.orgs.Name(r.GuestOrg)),
-		savefile.Texts(r.RoomTitle+", "+r.Outcode, cmp.Or(r.HostName, s.orgs.Name(r.HostOrg))),
+		savefile.TextCells(standing.GuestName(r.BookingRow), s.desk.Reference().StaffGroupLabel(r.Group), s.orgs.Name(r.GuestOrg)),
+		savefile.TextCells(r.RoomTitle+", "+r.Outcode, cmp.Or(r.HostName, s.orgs.Name(r.HostOrg))),
 		[]report.Cell{report.Date(stay.From.Time()), report.Date(stay.To.Time())},
-		[]report.Cell{report.Int(int64(bookings.Nights(r.BookingRow))), report.Pence(int64(r.Week))},
-		savefile.Texts(forms.Words(s.statusCell(r)), forms.Words(s.nextCell(r))))
+		[]report.Cell{report.Int(int64(bookings.ShownNights(r.BookingRow))), report.Pence(int64(r.Week))},
+		savefile.TextCells(forms.CellWords(s.statusCell(r)), forms.CellWords(s.nextCell(r))))
 }

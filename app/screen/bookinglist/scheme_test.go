@@ -8,8 +8,8 @@ import (
 	"fyne.io/fyne/v2"
 
 	"settle.example/settle/app/screen/bookinglist"
+	"settle.example/settle/app/screen/smallscheme"
 	"settle.example/settle/app/ui"
-	"settle.example/settle/app/ui/smallscheme"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/arrivals"

@@ -26,17 +26,17 @@ import (
 
 // Data is what the page reads.
 type Data interface {
-	signup.Source
+	signup.AppealSource
 	bookcall.Data
-	bookings.Source
+	bookings.RoomChoiceSource
 	roster.Source
-	cohort.Source
+	cohort.OutlookSource
 	standing.ConflictData
 	CountBookings(ctx context.Context, f bookings.BookingFilter) (int, error)
 	Organisations(ctx context.Context) ([]members.OrgRow, error)
 	Rooms(ctx context.Context, f rooms.RoomFilter) ([]rooms.RoomRow, error)
 	// Turns returns which person or computer each booking waits for.
-	Turns(ctx context.Context, bookings []core.ID) (map[core.ID]rooms.Turn, error)
+	Turns(ctx context.Context, bookings []core.ID) (map[core.ID]bookings.Turn, error)
 	ClosedNights(ctx context.Context, rooms []core.ID, period core.Range) (map[core.ID][]core.Range, error)
 }
 
@@ -111,7 +111,7 @@ func (s *screen) Content() fyne.CanvasObject {
 }
 
 func (s *screen) appealButton() []fyne.CanvasObject {
-	return []fyne.CanvasObject{xwidget.NewButton(xwidget.Secondary, forms.Label, func() { forms.Open(s.desk, s.data) })}
+	return []fyne.CanvasObject{xwidget.NewButton(xwidget.Secondary, forms.AppealLabel, func() { forms.OpenAppeal(s.desk, s.data) })}
 }
 
 // FocusSearch focuses the search field.
@@ -202,7 +202,7 @@ func (s *screen) mark(r bookings.BookingRow) (look.Tone, string) {
 	if s.stopped[r.Booking] {
 		return look.Danger, "Not available"
 	}
-	return standing.Mark(r)
+	return standing.BookingTag(r)
 }
 
 func (s *screen) read(ctx context.Context, c choices) (got pageData, err error) {

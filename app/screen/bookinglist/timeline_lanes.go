@@ -47,7 +47,7 @@ func (t *timeline) layOutRooms() {
 		return t.byID[r.Room]
 	}
 	for _, b := range t.got.rows {
-		if bookings.Nights(b) > 0 && bookings.Dates(b).Overlaps(t.got.period) {
+		if bookings.ShownNights(b) > 0 && bookings.ShownDates(b).Overlaps(t.got.period) {
 			room := roomOf(&rooms.RoomRow{Room: b.Room, Title: b.RoomTitle, Outcode: b.Outcode, HostName: b.HostName, HostOrg: b.HostOrg})
 			room.addStay(t.stayBar(b))
 		}
@@ -61,7 +61,7 @@ func (t *timeline) layOutRooms() {
 }
 
 func (t *timeline) stayBar(b bookings.BookingRow) xwidget.TimelineBar {
-	nights, guest := bookings.Dates(b), standing.Guest(b)
+	nights, guest := bookings.ShownDates(b), standing.GuestName(b)
 	_, state := t.s.mark(b)
 	bar := t.got.bar(nights)
 	bar.Key, bar.Text, bar.Tone = keyOf(keyBooking, b.Booking), guest, standing.Tone(b.State)

@@ -19,9 +19,9 @@ import (
 
 // offer is the rooms for the selected person.
 type offer struct {
-	bookings.Choice
+	bookings.RoomChoice
 	guest  guests.ArrivalRow
-	search core.RoomSearch
+	search bookings.RoomSearch
 }
 
 // stay returns the stay that is drawn in the rooms, which is zero if nobody is selected.
@@ -65,14 +65,14 @@ func (t *timeline) loadOffer() {
 		if err != nil {
 			return nil, err
 		}
-		o := &offer{guest: guest.ArrivalRow, search: bookings.For(ref, &guest.ArrivalRow, nights)}
-		if o.Choice, err = t.s.data.RoomChoice(ctx, o.search); err != nil {
+		o := &offer{guest: guest.ArrivalRow, search: bookings.SearchFor(ref, &guest.ArrivalRow, nights)}
+		if o.RoomChoice, err = t.s.data.RoomChoice(ctx, o.search); err != nil {
 			return nil, err
 		}
-		bookings.Sort(o.Hits, guest.Needs)
+		bookings.SortHits(o.Hits, guest.Needs)
 		return o, nil
 	}
-	ui.DeskworkLoad(t.s.desk, &t.offering, read, func(o *offer) {
+	ui.LoadOrFail(t.s.desk, &t.offering, read, func(o *offer) {
 		if t.selected() == person {
 			t.offer = o
 			t.draw()
@@ -81,7 +81,7 @@ func (t *timeline) loadOffer() {
 }
 
 // doubts keep a room from being said to suit someone. They include any note about the guest, which Settle cannot read.
-const doubts = rooms.Warn &^ rooms.UncheckedJourney
+const doubts = rooms.LevelWarn &^ rooms.UncheckedJourney
 
 // appendOffer adds the rooms that suit the selected person, those that a lead must check, and then the others.
 func (t *timeline) appendOffer(rows []xwidget.TimelineRow) []xwidget.TimelineRow {
@@ -92,7 +92,7 @@ func (t *timeline) appendOffer(rows []xwidget.TimelineRow) []xwidget.TimelineRow
 		found[hit.Room] = true
 		switch room := t.roomOf(hit); {
 		case room == nil:
-		case hit.Findings.Has(rooms.NeverSuggest): // its own page can still request it, after a warning
+		case hit.Findings.Has(rooms.LevelNeverSuggest): // its own page can still request it, after a warning
 			others = room.appendTo(others, objectionTo(hit))
 		case hit.Findings.Has(doubts), hit.Warning != "":
 			toCheck = room.with(t.offerBar(hit)).appendTo(toCheck, remarkOn(*hit))
@@ -177,7 +177,7 @@ func (t *timeline) offerHeading(hasSuitable, hasToCheck bool) xwidget.TimelineRo
 func (t *timeline) offerBar(hit *bookings.RoomHit) xwidget.TimelineBar {
 	bar := t.got.bar(t.offer.search.Dates)
 	bar.Key, bar.Dashed, bar.Tone = keyOf(keyOffer, hit.Room), true, look.Success
-	bar.Text = bookings.Verb(hit) + " for " + xwidget.FormatPounds(int64(hit.Week)) + " a week"
+	bar.Text = bookings.RequestVerb(hit) + " for " + xwidget.FormatPounds(int64(hit.Week)) + " a week"
 	if t.offer.guest.Traceable { // it opens a call that saves no booking
 		bar.Text = "Phone the host, " + xwidget.FormatPounds(int64(hit.Week)) + " a week"
 	}
@@ -188,7 +188,7 @@ func (t *timeline) offerBar(hit *bookings.RoomHit) xwidget.TimelineBar {
 	} else if hit.Trip.NeedsChecking() {
 		bar.Text += " · Check travel time"
 	}
-	for _, tag := range standing.OfHit(hit) {
+	for _, tag := range standing.HitTags(hit) {
 		bar.Tone = look.Warning
 		bar.Detail += " · " + tag.Text
 	}
@@ -202,7 +202,7 @@ func remarkOn(hit bookings.RoomHit) string {
 		remarks = append(remarks, "phone first")
 	}
 	hit.Findings &^= rooms.TooSoon
-	if tags := standing.OfHit(&hit); len(tags) > 0 {
+	if tags := standing.HitTags(&hit); len(tags) > 0 {
 		remarks = append(remarks, listing.Lower(tags[0].Text))
 	}
 	return strings.Join(remarks, ", ")
@@ -210,7 +210,7 @@ func remarkOn(hit bookings.RoomHit) string {
 
 // objectionTo says why Settle would not suggest a room.
 func objectionTo(hit *bookings.RoomHit) string {
-	tags := standing.Of(hit.Findings & (rooms.NeverSuggest | rooms.Unapproved))
+	tags := standing.FitTags(hit.Findings & (rooms.LevelNeverSuggest | rooms.Unapproved))
 	if len(tags) == 0 {
 		return "may not be suitable"
 	}

@@ -23,16 +23,16 @@ func (t *timeline) readRooms(ctx context.Context, c choices) ([]rooms.RoomRow, e
 	case whoseRooms:
 		f.HostOrg = me.Org
 	}
-	theRooms, err := t.s.data.Rooms(ctx, f)
-	for i, r := range theRooms {
+	listed, err := t.s.data.Rooms(ctx, f)
+	for i, r := range listed {
 		if cmp.Or(r.Host, r.Owner) != me.Person { // as its bookings name it
-			theRooms[i].Title = rooms.RoomName(r.Title, r.HostName)
+			listed[i].Title = rooms.RoomName(r.Title, r.HostName)
 		}
 	}
-	slices.SortStableFunc(theRooms, func(a, b rooms.RoomRow) int {
+	slices.SortStableFunc(listed, func(a, b rooms.RoomRow) int {
 		return cmp.Or(cmp.Compare(a.Outcode, b.Outcode), cmp.Compare(a.Title, b.Title))
 	})
-	return theRooms, err
+	return listed, err
 }
 
 func hasNoRow(r rooms.RoomRow) bool {
@@ -53,8 +53,8 @@ func (t *timeline) readClosed(ctx context.Context, got stays, everyStay []bookin
 		}
 	}
 	for _, b := range everyStay {
-		if !shown[b.Booking] && b.State != core.StateRequested && bookings.Nights(b) > 0 {
-			closed[b.Room] = append(closed[b.Room], bookings.Dates(b))
+		if !shown[b.Booking] && b.State != core.StateRequested && bookings.ShownNights(b) > 0 {
+			closed[b.Room] = append(closed[b.Room], bookings.ShownDates(b))
 		}
 	}
 	blocked, err := t.s.data.ClosedNights(ctx, slices.Collect(maps.Keys(rooms)), got.period)

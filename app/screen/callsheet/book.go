@@ -20,7 +20,7 @@ import (
 type yes struct {
 	book     command.Command // if one call can both book it and give the details
 	stop     string          // or else why a host's yes only holds the nights
-	wait     string          // see [phonecall.Wait]
+	wait     string          // see [phonecall.WaitWords]
 	cautions caution.List
 }
 
@@ -34,7 +34,7 @@ func readYes(v command.View, n *notice.Notice) (y yes) {
 		book := bookings.BookByPhone{Booking: n.ID}
 		plan, refusal := book.Plan(v) // accepting will report it
 		y.stop = plan.Stop
-		y.wait = phonecall.Wait(plan)
+		y.wait = phonecall.WaitWords(plan)
 		if refusal == nil && plan.Stop == "" {
 			y.book, command = book, book
 		}
@@ -56,12 +56,12 @@ func (s *screen) addBooking(all *actions, kind xwidget.ButtonKind, it *item) {
 }
 
 // book saves at once and stays on the row, which then has what to tell them.
-func (s *screen) book(it *item, theCommand command.Command) {
+func (s *screen) book(it *item, cmd command.Command) {
 	if s.booking {
 		return
 	}
 	s.booking = true
-	s.desk.Try(caution.Shown(theCommand, it.warnings...), "", func(command.Receipt) {
+	s.desk.Try(caution.Shown(cmd, it.warnings...), "", func(command.Receipt) {
 		s.booking = false
 		if !s.closed {
 			s.finish(it, standing.RequestSaved)
@@ -76,7 +76,7 @@ func (s *screen) book(it *item, theCommand command.Command) {
 }
 
 func (s *screen) readResult(it *item) {
-	ui.DeskworkLoad(s.desk, new(ui.Latest), func(ctx context.Context) (phonecall.Result, error) {
+	ui.LoadOrFail(s.desk, new(ui.Latest), func(ctx context.Context) (phonecall.Result, error) {
 		if it.isRoom {
 			return phonecall.AfterHost(ctx, s.data, it.id, "")
 		}

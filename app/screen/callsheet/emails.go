@@ -51,7 +51,7 @@ func (s *screen) saveEmails() {
 	all, calls := s.emails(), callsIn(s.matching())
 	guests, phone, now := s.packsWith(all), s.desk.Setting(ui.SettingPhone), s.desk.Now()
 	var packs []pack.Member
-	ui.Emails(s.desk, emailsTopic, func(ctx context.Context, folder string, progress func(int, int)) (err error) {
+	ui.SaveEmails(s.desk, emailsTopic, func(ctx context.Context, folder string, progress func(int, int)) (err error) {
 		if err = bookcall.SaveEmails(ctx, s.desk, s.data, folder, calls, now); err != nil {
 			return err
 		}
@@ -114,7 +114,7 @@ func ticked[T any](all []T, boxes []*xwidget.CheckBox) (chosen []T) {
 func (s *screen) markSent(emails []notice.Draft, packs []pack.Member) {
 	phone, now := s.desk.Setting(ui.SettingPhone), s.desk.Now()
 	var latest []pack.Member
-	ui.Long(s.desk, "Marking as sent", func(ctx context.Context, _ func(int, int)) (err error) {
+	ui.RunLong(s.desk, "Marking as sent", func(ctx context.Context, _ func(int, int)) (err error) {
 		latest, err = s.readyPacks(ctx, arrivalsOf(packs), phone, now)
 		return err
 	}, func() {
@@ -129,7 +129,7 @@ func (s *screen) markSent(emails []notice.Draft, packs []pack.Member) {
 		}
 		done := emailsAndPacks(len(emails), len(sent.Commands)) + " marked as sent."
 		if len(emails) > 0 {
-			sent.Commands = append(sent.Commands, savefile.Sent(emails))
+			sent.Commands = append(sent.Commands, savefile.RecordDraftsSent(emails))
 		}
 		if len(sent.Commands) > 0 {
 			s.desk.Act(sent, done, nil)

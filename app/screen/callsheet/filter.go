@@ -14,8 +14,8 @@ import (
 type filter struct{ who, status, text string }
 
 const (
-	hosts         = "hosts"
-	theVolunteers = "volunteers"
+	onlyHosts      = "hosts"
+	onlyVolunteers = "volunteers"
 )
 
 // tab is one list of people. Someone with several requests can be on several tabs.
@@ -86,7 +86,7 @@ func (t tab) people(items []*item) int {
 func (f filter) matcher() func(*item) bool {
 	typed := strings.Fields(written.Fold(f.text))
 	return func(it *item) bool {
-		isOther := f.who == hosts && !it.isRoom || f.who == theVolunteers && it.isRoom
+		isOther := f.who == onlyHosts && !it.isRoom || f.who == onlyVolunteers && it.isRoom
 		return !isOther && !slices.ContainsFunc(typed, func(word string) bool { return !strings.Contains(it.words, word) })
 	}
 }

@@ -54,7 +54,7 @@ type item struct {
 	guest, what string
 	status      standing.Request
 	why         string // the lead has to contact them, in a few words
-	outing      waiting.Key
+	outing      waiting.OutingKey
 	due         core.Instant
 	lines       []string
 	facts       []payment.Row // if there are any, the pane shows them instead of the first line
@@ -160,7 +160,7 @@ func (l *lister) add(it *item) *item {
 func itemOf(n *notice.Notice, status standing.Request) *item {
 	it := &item{contact: contactOf(n.Agreement), id: n.ID, arrival: n.Arrival, isRoom: !n.Room.IsZero(), guest: n.Guest, what: "Room", status: status}
 	if !it.isRoom {
-		it.what, it.outing = n.Help.Label(), waiting.KeyOf(n.Help, n.Offer, n.Meeting)
+		it.what, it.outing = n.Help.Label(), waiting.OutingKeyOf(n.Help, n.Offer, n.Meeting)
 	}
 	return it
 }
@@ -282,7 +282,7 @@ func (l *lister) addBed(b *bed) {
 func itemOfPairing(p *volunteers.PairingRow, status standing.Request) *item {
 	return &item{
 		contact: contact{key: contactKey{id: cmp.Or(p.VolunteerID, p.Pairing)}, name: cmp.Or(p.Volunteer, "The volunteer"), person: p.VolunteerID},
-		id:      p.Pairing, arrival: p.Arrival, guest: p.Guest, what: p.Kind.Label(), status: status, outing: waiting.KeyOf(p.Kind, p.Offer, p.At),
+		id:      p.Pairing, arrival: p.Arrival, guest: p.Guest, what: p.Kind.Label(), status: status, outing: waiting.OutingKeyOf(p.Kind, p.Offer, p.At),
 	}
 }
 

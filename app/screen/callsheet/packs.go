@@ -33,7 +33,7 @@ func (s *screen) checkPacks() {
 // lastToConfirm returns the guests for whom nothing is left but confirmations that are among the emails.
 func lastToConfirm(items []*item, emails []notice.Draft, now core.Instant) (guests []core.ID) {
 	drafted, unsettled := map[core.ID]bool{}, map[core.ID]bool{}
-	for _, given := range savefile.Sent(emails) {
+	for _, given := range savefile.RecordDraftsSent(emails) {
 		drafted[given.Key.About] = true
 	}
 	for _, it := range items {

@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"settle.example/settle/app/screen/callsheet"
-	"settle.example/settle/app/ui/smallscheme"
+	"settle.example/settle/app/screen/smallscheme"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"

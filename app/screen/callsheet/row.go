@@ -108,7 +108,7 @@ func (s *screen) columns() []xwidget.Column[*row] {
 func (r *row) contactCell() xwidget.Cell {
 	it := r.first()
 	if r.key.id != it.arrival || it.arrival.IsZero() {
-		return xwidget.Cell{Text: assets.Short(r.name), Bold: true, Secondary: it.role()}
+		return xwidget.Cell{Text: assets.ShortOrgName(r.name), Bold: true, Secondary: it.role()}
 	}
 	var asked []string // the row is a guest's search
 	if it.search != nil {

@@ -10,7 +10,6 @@ import (
 
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
-	"settle.example/settle/app/ui/replies"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace/computer"
 	"settle.example/settle/marketplace/core"
@@ -54,7 +53,7 @@ type screen struct {
 	undoing                undoBar
 	list, body, offline    *fyne.Container
 	page                   fyne.CanvasObject
-	replies                *replies.Panel // nil unless the user may import them
+	replies                *ReplyPanel // nil unless the user may import them
 
 	offlineRoute computer.Route // that the offline banner describes
 }
@@ -91,7 +90,7 @@ func (s *screen) Content() fyne.CanvasObject {
 	s.offline = xwidget.VBox(0)
 	actions, parts := []fyne.CanvasObject{s.stopButton}, []fyne.CanvasObject{s.offline}
 	if s.desk.Me().Roles.Has(core.RoleLead | core.RoleCoordinator) {
-		s.replies = replies.New(s.desk, s.data, func() { s.page.Refresh() })
+		s.replies = NewReplyPanel(s.desk, s.data, func() { s.page.Refresh() })
 		parts = append(parts, s.replies.Content())
 		actions = append(actions, xwidget.NewButton(xwidget.Quiet, "Import replies", s.replies.Open))
 	}
@@ -125,7 +124,7 @@ func (s *screen) filters() fyne.CanvasObject {
 		}
 		s.setFilter(f)
 	})
-	only.On, only.Hidden = true, who != hosts && who != theVolunteers
+	only.On, only.Hidden = true, who != onlyHosts && who != onlyVolunteers
 	s.shortList = xwidget.NewChip(look.Icon{}, "", func(bool) {
 		s.setFilter(filter{s.filter.who, s.tabs.Current, s.filter.text})
 		s.focusList()
@@ -185,13 +184,13 @@ func (s *screen) Resumed() { s.closed, s.finished = false, nil }
 // Shared implements [ui.Sharer].
 func (s *screen) Shared(now ui.Sharing) {
 	isOffline := !now.Alone && now.Linked == 0 && now.Waits > 0
-	if now.Route == computer.Folder { // waiting for a receipt is normal, and the status line reports a problem
+	if now.Route == computer.ByFolder { // waiting for a receipt is normal, and the status line reports a problem
 		isOffline = false
 	}
 	if isOffline && (len(s.offline.Objects) == 0 || s.offlineRoute != now.Route) {
 		said := "Hosts and volunteers who use Settle will get your new requests and confirmations " + now.Route.When() + ". " +
 			"You may need to phone or email the others."
-		if now.Route != computer.Hand {
+		if now.Route != computer.ByHand {
 			said = "You are offline. " + said
 		}
 		s.offline.Objects, s.offlineRoute = nil, now.Route
@@ -339,5 +338,5 @@ func (s *screen) Help() []ui.HelpSection {
 		{Heading: "People at another trust", Body: "Only the coordinators and the leads at a person’s own trust can see " +
 			"their phone number. " +
 			"Those leads also have this person on their Requests page."},
-	}, replies.Help()...)
+	}, repliesHelp()...)
 }

@@ -120,9 +120,9 @@ func (s *screen) show() {
 		s.put(s.shortfallBanner(), s.mismatchCard(), s.correctionsCard())
 		return
 	}
-	var caution, services fyne.CanvasObject = nil, xwidget.NewInsetText(rooms.Note(p.Services, s.today()))
+	var caution, services fyne.CanvasObject = nil, xwidget.NewInsetText(rooms.ServicesNote(p.Services, s.today()))
 	if p.Now && p.Services == (core.Services{}) {
-		services = xwidget.NewBanner(xwidget.BannerInfo, "", rooms.Note(p.Services, s.today()))
+		services = xwidget.NewBanner(xwidget.BannerInfo, "", rooms.ServicesNote(p.Services, s.today()))
 	}
 	var scope fyne.CanvasObject
 	if p.HomesOnly {
@@ -226,7 +226,7 @@ func (s *screen) source(p rooms.CapPolicy) fyne.CanvasObject {
 	parts := xwidget.VBox(12, xwidget.NewText(xwidget.Body, p.Source),
 		xwidget.NewText(xwidget.Body, "If the table shows a base rate, the average is that rate multiplied by the "+
 			"factor. The cap is a percentage of the average, rounded down to the nearest penny."))
-	if age := rooms.Age(&p.Cap, s.today()); age != "" {
+	if age := rooms.AveragesAge(&p.Cap, s.today()); age != "" {
 		parts.Add(xwidget.NewText(xwidget.Body, age))
 	}
 	if p.By != "" {

@@ -49,10 +49,10 @@ func areaRows(p rooms.CapPolicy, areas []string) (rows []areaRow) {
 		r.kind = "Estimated"
 		if area.Measured() {
 			r.kind = "Measured"
-		} else if rooms.Origin(area) == "" {
+		} else if rooms.AverageOrigin(area) == "" {
 			r.kind = "Entered"
 		}
-		if to := rooms.RentsTo(area); !to.IsZero() {
+		if to := rooms.AverageRentsTo(area); !to.IsZero() {
 			r.rentsTo = to.Time().Format("Jan 2006")
 		}
 		if area.Sample > 0 {

@@ -109,7 +109,7 @@ func (s *screen) adviceCard() fyne.CanvasObject {
 }
 
 func (s *screen) editDetails(person core.ID) {
-	ui.DeskworkLoad(s.desk, new(ui.Latest), func(ctx context.Context) (speakup.Details, error) {
+	ui.LoadOrFail(s.desk, new(ui.Latest), func(ctx context.Context) (speakup.Details, error) {
 		return speakup.DetailsOf(ctx, s.data, person)
 	}, func(d speakup.Details) {
 		phone, hours := xwidget.NewTextField(""), xwidget.NewTextField("")

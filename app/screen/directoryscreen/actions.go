@@ -92,7 +92,7 @@ func (s *screen) importFile(path string) {
 func (s *screen) export() {
 	own := s.directory.Own()
 	s.desk.Save("Export your own entries", "directory-"+cmp.Or(s.org, "system")+".xlsx", func(path string) {
-		ui.Long(s.desk, "Saving "+filepath.Base(path), func(ctx context.Context, _ func(int, int)) error {
+		ui.RunLong(s.desk, "Saving "+filepath.Base(path), func(ctx context.Context, _ func(int, int)) error {
 			return ui.WriteWhole(ctx, path, "The directory", intake.DirectoryAs(path, own))
 		}, func() {
 			ui.Saved(s.desk, "Saved "+xwidget.CountOf(len(own), "entry", "entries")+" to "+path+".", path)

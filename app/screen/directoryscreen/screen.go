@@ -159,7 +159,7 @@ func (s *screen) load() {
 func (s *screen) firstLoaded() {
 	s.owner.Objects = []fyne.CanvasObject{xwidget.Sized(330, ui.OwnerField(s.desk, ui.Route{Page: s.route.Page, With: s.route.With}, s.orgs.Recorded))}
 	if s.mayEdit() {
-		s.header.SetActions(forms.Before(s.desk, s.data,
+		s.header.SetActions(forms.WithSupportPageButton(s.desk, s.data,
 			xwidget.NewIconButton(xwidget.Secondary, look.IconDownload, "Export", s.export),
 			xwidget.NewIconButton(xwidget.Secondary, look.IconUpload, "Import", func() { s.importFile("") }),
 			xwidget.NewIconButton(xwidget.Primary, look.IconPlus, "Add an entry", func() {
@@ -194,7 +194,7 @@ func (s *screen) Help() []ui.HelpSection {
 			"Events are hidden once their date has passed."},
 		{Heading: "Correcting an entry", Body: "Your recruitment lead or coordinator can add, edit and remove entries. Tell them if any details are out of date."},
 	}
-	return ui.For(s.desk, everyone, []ui.HelpSection{
+	return ui.HelpFor(s.desk, everyone, []ui.HelpSection{
 		{Heading: "Using a spreadsheet", Body: "Recruitment leads can export their own entries, edit the file and import " +
 			"it again. Leave the ID blank for a new entry. Deleting a row from the file does not remove the entry from the " +
 			"Directory."},

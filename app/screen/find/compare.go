@@ -96,7 +96,7 @@ func (c *comparison) read(ctx context.Context) (candidates, error) {
 		if err != nil {
 			return all, err
 		}
-		w, err := standing.WarningsRead(ctx, c.data, caution.OfRoom(id))
+		w, err := standing.ReadWarnings(ctx, c.data, caution.OfRoom(id))
 		if err != nil {
 			return all, err
 		}
@@ -143,10 +143,10 @@ func (c *comparison) subtitle() string {
 }
 
 // heads returns a column for each room with its photo, its rent and what to do.
-func (c *comparison) heads(theRooms []rooms.RoomDetail) fyne.CanvasObject {
-	heads := []fyne.CanvasObject{xwidget.NewText(xwidget.Muted, c.cheapest(theRooms))}
-	bare := !slices.ContainsFunc(theRooms, func(d rooms.RoomDetail) bool { return len(d.Photos) > 0 })
-	for _, d := range theRooms {
+func (c *comparison) heads(chosen []rooms.RoomDetail) fyne.CanvasObject {
+	heads := []fyne.CanvasObject{xwidget.NewText(xwidget.Muted, c.cheapest(chosen))}
+	bare := !slices.ContainsFunc(chosen, func(d rooms.RoomDetail) bool { return len(d.Photos) > 0 })
+	for _, d := range chosen {
 		key := ""
 		if len(d.Photos) > 0 {
 			key = listing.PhotoKey(d.Photos[0].Blob)
@@ -163,15 +163,15 @@ func (c *comparison) heads(theRooms []rooms.RoomDetail) fyne.CanvasObject {
 		title := xwidget.NewText(xwidget.Strong, rooms.RoomName(d.Title, d.HostName))
 		title.MaxLines = 3
 		heads = append(heads, xwidget.VBox(look.Space8, picture, xwidget.VBox(0, xwidget.NewText(xwidget.Heading, d.Week.Week()), price), title,
-			xwidget.Flow(look.Space8, c.openButton(d), c.dropButton(d, len(theRooms)))))
+			xwidget.Flow(look.Space8, c.openButton(d), c.dropButton(d, len(chosen)))))
 	}
 	return xwidget.NewCard(columnsOf(heads))
 }
 
 // cheapest says which room costs least, and how much less than the dearest.
-func (c *comparison) cheapest(theRooms []rooms.RoomDetail) string {
+func (c *comparison) cheapest(chosen []rooms.RoomDetail) string {
 	byWeek := func(a, b rooms.RoomDetail) int { return cmp.Compare(a.Week, b.Week) }
-	least, most := slices.MinFunc(theRooms, byWeek), slices.MaxFunc(theRooms, byWeek)
+	least, most := slices.MinFunc(chosen, byWeek), slices.MaxFunc(chosen, byWeek)
 	if least.Week == most.Week {
 		return "These rooms all cost the same."
 	}

@@ -66,16 +66,16 @@ func (v value) object() fyne.CanvasObject {
 }
 
 // compared returns what differs between rooms, and what is the same in all.
-func compared(desk ui.Desk, stay listing.Stay, theRooms []rooms.RoomDetail, warnings map[core.ID]string) (differ, same []line) {
+func compared(desk ui.Desk, stay listing.Stay, chosen []rooms.RoomDetail, warnings map[core.ID]string) (differ, same []line) {
 	var features core.Features
-	for _, d := range theRooms {
+	for _, d := range chosen {
 		features |= d.Facts.Features
 	}
 	add := func(label string, of func(*rooms.RoomDetail) value) {
 		l := line{label: label}
 		alike := true
-		for i := range theRooms {
-			l.values = append(l.values, of(&theRooms[i]))
+		for i := range chosen {
+			l.values = append(l.values, of(&chosen[i]))
 			alike = alike && l.values[i] == l.values[0]
 		}
 		if alike {
@@ -100,7 +100,7 @@ func compared(desk ui.Desk, stay listing.Stay, theRooms []rooms.RoomDetail, warn
 			})
 		}
 	}
-	addHome(add, desk, theRooms)
+	addHome(add, desk, chosen)
 	return differ, same
 }
 
@@ -113,8 +113,8 @@ func addStay(add adder, desk ui.Desk, stay listing.Stay) {
 			if d.CalendarHidden {
 				return textValue("Not shown")
 			}
-			p := bookings.RoomDetailPlacement(d, stay.Dates, core.InstantOf(desk.Now()))
-			if d.StateNow == core.RoomLive && !d.Reprice && p.Check(rooms.Refuse&^(rooms.Listing|rooms.Untold)) == 0 {
+			p := bookings.PlacementIn(d, stay.Dates, core.InstantOf(desk.Now()))
+			if d.StateNow == core.RoomLive && !d.Reprice && p.Check(rooms.LevelRefuse&^(rooms.ListingFindings|rooms.Untold)) == 0 {
 				return value{text: "Available", tone: look.Success}
 			}
 			return value{text: "Not available", tone: look.Danger}
@@ -141,7 +141,7 @@ func addStay(add adder, desk ui.Desk, stay listing.Stay) {
 }
 
 // addHome compares the home, its terms and whose it is.
-func addHome(add adder, desk ui.Desk, theRooms []rooms.RoomDetail) {
+func addHome(add adder, desk ui.Desk, chosen []rooms.RoomDetail) {
 	add("The rent includes", func(d *rooms.RoomDetail) value {
 		return textValue(strings.Join(listing.IncludedLabels(d.Facts.Included), ", "))
 	})
@@ -161,7 +161,7 @@ func addHome(add adder, desk ui.Desk, theRooms []rooms.RoomDetail) {
 		}
 		return textValue(d.HostName + ", " + d.HostOrgName)
 	})
-	if slices.ContainsFunc(theRooms, func(d rooms.RoomDetail) bool { return d.Clearance.Warning() != "" }) {
+	if slices.ContainsFunc(chosen, func(d rooms.RoomDetail) bool { return d.Clearance.Warning() != "" }) {
 		add("Approval", func(d *rooms.RoomDetail) value { return textValue(cmp.Or(d.Clearance.Warning(), "No warnings")) })
 	}
 	add("Incomplete listing", func(d *rooms.RoomDetail) value { return yes(d.Facts.Pending) })

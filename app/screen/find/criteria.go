@@ -27,7 +27,7 @@ const anything = "any"
 
 // criteriaOf reads criteria from a route. It ignores malformed values.
 func criteriaOf(r ui.Route) criteria {
-	c := criteria{Stay: listing.StayOf(r), within: bookings.UsualKM}
+	c := criteria{Stay: listing.StayOf(r), within: bookings.UsualSearchKM}
 	switch n, err := strconv.Atoi(r.Get("within")); {
 	case r.Get("within") == anything:
 		c.within = 0
@@ -104,8 +104,8 @@ func (c criteria) presetFrom(a guests.ArrivalRow, r ui.Route, now time.Time) cri
 }
 
 // search builds the query. Without both dates it matches any offered room.
-func (c criteria) search(ref *assets.Reference, limit int) core.RoomSearch {
-	s := core.RoomSearch{MaxWeek: c.maxWeek, Features: c.features, Bathroom: c.bathroom, Guests: c.sleeps, Limit: limit}
+func (c criteria) search(ref *assets.Reference, limit int) bookings.RoomSearch {
+	s := bookings.RoomSearch{MaxWeek: c.maxWeek, Features: c.features, Bathroom: c.bathroom, Guests: c.sleeps, Limit: limit}
 	if !c.Arrival.IsZero() {
 		s.For = []core.ID{c.Arrival}
 	}
@@ -120,7 +120,7 @@ func (c criteria) search(ref *assets.Reference, limit int) core.RoomSearch {
 }
 
 // changed returns the criteria as a search has changed them.
-func (c criteria) changed(s core.RoomSearch) criteria {
+func (c criteria) changed(s bookings.RoomSearch) criteria {
 	if c.Whole() {
 		c.Dates = s.Dates
 	}

@@ -20,7 +20,7 @@ type Criteria struct {
 }
 
 // Ways answers what the page offers where nothing is found, as it asks for them once they are chosen.
-func Ways(ctx context.Context, c Criteria, f func(context.Context, core.RoomSearch) ([]bookings.RoomHit, error)) ([]bookings.SearchWay, error) {
+func Ways(ctx context.Context, c Criteria, f func(context.Context, bookings.RoomSearch) ([]bookings.RoomHit, error)) ([]bookings.SearchWay, error) {
 	ref, err := assets.Builtin()
 	if err != nil {
 		return nil, err

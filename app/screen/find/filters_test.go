@@ -6,8 +6,8 @@ import (
 	"fyne.io/fyne/v2"
 
 	"settle.example/settle/app/screen/find"
+	"settle.example/settle/app/screen/smallscheme"
 	"settle.example/settle/app/ui"
-	"settle.example/settle/app/ui/smallscheme"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
@@ -39,5 +39,5 @@ func TestAPastArrivalDateFindsARoomForTheWholeStay(t *testing.T) {
 	rows, err := s.Founder.Bookings(t.Context(), bookings.BookingFilter{})
 	expect.NoError(t, err)
 	expect.Len(t, rows, 1)
-	expect.Equal(t, bookings.Dates(rows[0]), nights)
+	expect.Equal(t, bookings.ShownDates(rows[0]), nights)
 }

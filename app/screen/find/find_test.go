@@ -10,9 +10,9 @@ import (
 	"pgregory.net/rapid"
 
 	"settle.example/settle/app/screen/find"
+	"settle.example/settle/app/screen/smallscheme"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/listing"
-	"settle.example/settle/app/ui/smallscheme"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
@@ -47,9 +47,9 @@ func TestUncheckedTravelIsSaidOnce(t *testing.T) {
 	room := s.Room(s.Member("Siân Rees"))
 	page := openAt(s, s.Founder, stay).Page()
 	uitest.Wants(t, page, "Check travel to work if no time is shown", "About 1 mile away")
-	uitest.Lacks(t, page, rooms.NotChecked)
+	uitest.Lacks(t, page, rooms.CommuteNotChecked)
 
-	s.Do(s.Founder, rooms.StateCommute{Room: room, Commute: core.Commute{Site: "RA201", By: rooms.Bus, Minutes: 20}})
+	s.Do(s.Founder, rooms.StateCommute{Room: room, Commute: core.Commute{Site: "RA201", By: rooms.TravelBus, Minutes: 20}})
 	page = openAt(s, s.Founder, stay).Page()
 	uitest.Wants(t, page, "20 minutes by bus")
 	uitest.Lacks(t, page, "Check travel to work")
@@ -340,7 +340,7 @@ type watched struct {
 	limits []int
 }
 
-func (s *watched) FindRooms(ctx context.Context, search core.RoomSearch) ([]bookings.RoomHit, error) {
+func (s *watched) FindRooms(ctx context.Context, search bookings.RoomSearch) ([]bookings.RoomHit, error) {
 	s.limits = append(s.limits, search.Limit)
 	return s.Store.FindRooms(ctx, search)
 }

@@ -24,7 +24,7 @@ func newSleepsFilter(s *screen) *xwidget.Select {
 
 // fitTags returns the warnings about a room for the person that the search is for.
 func (s *screen) fitTags(h *bookings.RoomHit) []xwidget.ItemTag {
-	tags := standing.OfHit(h)
+	tags := standing.HitTags(h)
 	if s.arrival == nil && h.Features.Has(core.WomenOnly) {
 		tags = append(tags, xwidget.ItemTag{Text: "Women-only household", Tone: look.Info})
 	} else if s.arrival == nil && h.Features.ExcludesMen() {

@@ -14,7 +14,7 @@ func (s *screen) Help() []ui.HelpSection {
 		{Heading: "Select who the room is for", Body: "The list at the top right shows your arrivals who do not have a " +
 			"bed. When you select a name, Settle fills in their dates, location, budget and number of people. " +
 			"You can change any of these. The rooms that best match their needs come first."},
-		{Heading: "Distances and the map", Body: rooms.CommuteBasis + " A travel time comes from the host or a lead, and is " +
+		{Heading: "Distances and the map", Body: rooms.DistanceBasis + " A travel time comes from the host or a lead, and is " +
 			"for 7am without a car. Select a dot on the map to go to that room in the list. " +
 			"If you use a keyboard, move with the arrow keys and press Enter. Press + or - to zoom."},
 		{Heading: "Rents", Body: "Every rent is at or below the cap that your coordinator set for the area. " +

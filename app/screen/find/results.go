@@ -22,7 +22,7 @@ import (
 // A search first loads a few rooms, so that they appear while the user types, and then the rest.
 const (
 	firstRooms = 50
-	mostRooms  = bookings.MostRooms
+	mostRooms  = bookings.MostRoomsListed
 )
 
 // search asks for the rooms that suit, and shows the first of them; a newer search drops this one.
@@ -60,7 +60,7 @@ func (s *screen) showHits(hits []bookings.RoomHit, limit int, fromTop bool) {
 	if s.loaded && top < len(s.hits) {
 		seen = s.hits[top].Room
 	}
-	s.byFit = bookings.Sort(hits, s.needs())
+	s.byFit = bookings.SortHits(hits, s.needs())
 	s.hits, s.asked, s.loaded = hits, limit, true
 	s.showCount()
 	if len(hits) == 0 {
@@ -189,7 +189,7 @@ func (s *screen) Item(i int, item *xwidget.Item) bool {
 		item.FigureTone = look.Neutral
 	}
 	if s.mayBook() {
-		item.Action = bookings.Verb(h)
+		item.Action = bookings.RequestVerb(h)
 		if h.Findings.Has(rooms.Traceable) { // no request should be saved
 			item.Action = "Phone"
 		}
@@ -226,7 +226,7 @@ func (s *screen) what(h *bookings.RoomHit, warnings int) string {
 		bed = h.Bed.Label()
 	}
 	if whose == "" {
-		whose = assets.Short(s.orgs.Lookup(h.HostOrg))
+		whose = assets.ShortOrgName(s.orgs.Lookup(h.HostOrg))
 	} else if strings.HasPrefix(h.Title, whose) {
 		whose = ""
 	}

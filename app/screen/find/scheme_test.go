@@ -11,8 +11,8 @@ import (
 	"fyne.io/fyne/v2/test"
 
 	"settle.example/settle/app/screen/find"
+	"settle.example/settle/app/screen/smallscheme"
 	"settle.example/settle/app/ui"
-	"settle.example/settle/app/ui/smallscheme"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace/arrivals"
@@ -187,7 +187,7 @@ type unreadable struct {
 	err error
 }
 
-func (s *unreadable) FindRooms(ctx context.Context, search core.RoomSearch) ([]bookings.RoomHit, error) {
+func (s *unreadable) FindRooms(ctx context.Context, search bookings.RoomSearch) ([]bookings.RoomHit, error) {
 	hits, err := s.Store.FindRooms(ctx, search)
 	return hits, cmp.Or(s.err, err)
 }

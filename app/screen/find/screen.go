@@ -25,7 +25,7 @@ import (
 type Data interface {
 	bookcall.Data
 	roster.Source
-	FindRooms(ctx context.Context, s core.RoomSearch) ([]bookings.RoomHit, error)
+	FindRooms(ctx context.Context, s bookings.RoomSearch) ([]bookings.RoomHit, error)
 	Organisations(ctx context.Context) ([]members.OrgRow, error)
 	Photo(ctx context.Context, id core.BlobID) ([]byte, error)
 	Rooms(ctx context.Context, f rooms.RoomFilter) ([]rooms.RoomRow, error)

@@ -77,7 +77,7 @@ func (s *screen) loadArrival(id core.ID, r ui.Route) {
 				s.search()
 				return
 			}
-			a.Site = bookings.Site(s.desk.Reference(), &a.ArrivalRow)
+			a.Site = bookings.SearchSite(s.desk.Reference(), &a.ArrivalRow)
 			s.arrival = &a.ArrivalRow
 			s.showWhom()
 			s.apply(s.c.presetFrom(a.ArrivalRow, r, s.desk.Now()))

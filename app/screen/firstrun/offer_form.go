@@ -23,7 +23,7 @@ type offerForm struct {
 	name, email, phone, postcode *xwidget.TextField
 	trust                        *xwidget.Lookup
 	help                         *xwidget.CheckGroup
-	room                         *listing.Questions
+	room                         *listing.RoomQuestions
 	roomPart                     *fyne.Container
 
 	fields  map[string]*xwidget.Field // by the names of [signup.Offer.Problems]
@@ -40,7 +40,7 @@ func (o *offer) newForm() *offerForm {
 		name: text(), email: text(), phone: text(), postcode: text(), fields: map[string]*xwidget.Field{},
 		trust: xwidget.NewLookup("Select your trust", o.suggestTrust, func(xwidget.Option) {}),
 	}
-	f.room = listing.RoomformNew(o.outside.Now, signup.MaxAnswer, func() { o.postcode = f.room.Read().Postcode }, func() {})
+	f.room = listing.NewRoomQuestions(o.outside.Now, signup.MaxAnswer, func() { o.postcode = f.room.Read().Postcode }, func() {})
 	f.roomPart = f.room.Content(nil, nil)
 	f.postcode.OnChanged = func(typed string) { o.postcode = typed }
 	options := []xwidget.Option{{Value: offersRoom, Label: signup.SpareRoom}}

@@ -4,20 +4,20 @@ import (
 	"testing"
 
 	"settle.example/settle/app/screen/firstrun"
-	"settle.example/settle/app/ui/smallscheme"
+	"settle.example/settle/app/screen/smallscheme"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/amend"
-	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/pack"
 )
 
 func TestAVolunteerOffersARoomWithoutEnteringHerDetailsAgain(t *testing.T) {
 	s := smallscheme.New(t)
 	vera := s.Join("Vera Volunteer", "RA2", core.RoleVolunteer)
 	s.Do(vera, amend.SetContact{Email: new("vera@example.org")})
-	s.Do(s.Founder, command.SetWords{Org: "RA2", Topic: "mailbox", Text: "rooms@example.org"})
+	s.Do(s.Founder, pack.SetWords{Org: "RA2", Topic: "mailbox", Text: "rooms@example.org"})
 	desk, b := s.Desk(vera), &backend{}
 	desk.Put(firstrun.NewMemberOffer(desk, vera.Store, b))
 	postcode := uitest.All[*xwidget.TextField](desk.Window().Content())[0]

@@ -23,7 +23,7 @@ func (s *screen) schemePage(d pageData, banners, rest []fyne.CanvasObject) fyne.
 	if all := s.linkToUrgent(d); len(rows)+len(all) > 0 {
 		urgent = append(urgent, ruledCard(slices.Insert(rows, 0, parts.Head("Today", "", all...))))
 	}
-	scope := assets.Short(d.ByTrust[0].Name)
+	scope := assets.ShortOrgName(d.ByTrust[0].Name)
 	if len(d.ByTrust) > 1 {
 		scope, table = "All "+plural.Of(len(d.ByTrust), "trust"), append(table, s.trustTable(d))
 	}

@@ -59,7 +59,7 @@ func (s *screen) firstSteps(summary today.Summary, comeFirst bool) (rows []fyne.
 		start := func() {
 			switch t.Kind {
 			case today.StepFolder:
-				forms.FolderformOpen(s.desk, s.data, s.load)
+				forms.AskForFolder(s.desk, s.data, s.load)
 				return
 			case today.StepCap: // looking is enough
 				s.desk.SetSetting(setting, "seen")
@@ -77,7 +77,7 @@ func (s *screen) firstSteps(summary today.Summary, comeFirst bool) (rows []fyne.
 		row.Add(ui.CompactButton(kind, today.KindOf(t.Kind).Button, start))
 		buttons := []fyne.CanvasObject{row}
 		if t.Kind == today.StepRooms {
-			row = xwidget.Row(look.Space8, ui.CompactButton(xwidget.Quiet, forms.Label, func() { forms.Open(s.desk, s.data) }))
+			row = xwidget.Row(look.Space8, ui.CompactButton(xwidget.Quiet, forms.AppealLabel, func() { forms.OpenAppeal(s.desk, s.data) }))
 			buttons = append(buttons, row) // a second row, so that a narrow window can wrap it
 		}
 		row.Add(s.hideButton("Skip", t.Kind))

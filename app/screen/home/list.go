@@ -102,8 +102,8 @@ func (s *screen) list(d pageData) fyne.CanvasObject {
 	}
 	several := d.TotalTasks > 1 && s.desk.Me().Roles.Has(core.RoleLead|core.RoleCoordinator)
 	if several && s.query.Kind == command.TaskRightToRent {
-		open := func() { forms.PlannedformOpen(s.desk, s.data, asplanned.Check, counted...) }
-		all := ui.CompactButton(xwidget.Primary, forms.PlannedformLabel(asplanned.Check), open)
+		open := func() { forms.OpenAsPlanned(s.desk, s.data, asplanned.Check, counted...) }
+		all := ui.CompactButton(xwidget.Primary, forms.AsPlannedLabel(asplanned.Check), open)
 		rows = append([]fyne.CanvasObject{xwidget.Row(0, all)}, rows...)
 	}
 	aboutSteps := s.query.Kind == arrivals.TaskJourneySteps || s.query.Kind == arrivals.TaskNoContact
@@ -123,5 +123,5 @@ func (s *screen) list(d pageData) fyne.CanvasObject {
 }
 
 func inNeedAt(org string) ui.Route {
-	return ui.To(ui.PageArrivals).Set("show", "gaps").Set("days", standing.InNeed).Set("org", org)
+	return ui.To(ui.PageArrivals).Set("show", "gaps").Set("days", standing.InNeedPeriod).Set("org", org)
 }

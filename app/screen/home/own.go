@@ -19,11 +19,11 @@ import (
 )
 
 // readSections shows a section's failure on the page, so that it hides no task.
-func (s *screen) readSections(ctx context.Context, me command.Me) (all []func(*cards.Page)) {
+func (s *screen) readSections(ctx context.Context, me command.Me) (all []func(*cards.OwnPage)) {
 	for _, section := range s.sections {
 		add, err := section.Read(ctx, me)
 		if err != nil {
-			add = func(p *cards.Page) { p.Warnings = append(p.Warnings, ui.Failure(err, s.load)) }
+			add = func(p *cards.OwnPage) { p.Warnings = append(p.Warnings, ui.Failure(err, s.load)) }
 		}
 		all = append(all, add)
 	}
@@ -36,8 +36,8 @@ func (s *screen) loadRepayments() {
 	if !me.Roles.Has(core.RoleHost) {
 		return
 	}
-	read := func(ctx context.Context) (payment.RentpaidAmounts, error) { return s.data.HostRent(ctx, me.Person) }
-	ui.Load(s.desk.Work(), &s.rentLoad, read, func(rent payment.RentpaidAmounts, _ error) { // My rooms reports the error
+	read := func(ctx context.Context) (payment.Amounts, error) { return s.data.HostRent(ctx, me.Person) }
+	ui.Load(s.desk.Work(), &s.rentLoad, read, func(rent payment.Amounts, _ error) { // My rooms reports the error
 		if warnings := cards.Repayments(s.desk, rent); len(warnings) > 0 || s.repay.Visible() {
 			s.repay.Objects, s.repay.Hidden = warnings, len(warnings) == 0
 			s.page.Refresh()
@@ -48,7 +48,7 @@ func (s *screen) loadRepayments() {
 // ownPage shows the cards of the sections, and the tasks that no card covers.
 func (s *screen) ownPage(d pageData) fyne.CanvasObject {
 	s.header.SetTitle(greeting(s.desk.Now(), s.desk.Me().Name), s.date())
-	p := &cards.Page{Agenda: d.Agenda, Reload: s.load}
+	p := &cards.OwnPage{Agenda: d.Agenda, Reload: s.load}
 	for _, add := range d.sections {
 		add(p)
 	}

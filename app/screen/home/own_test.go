@@ -6,10 +6,10 @@ import (
 	"testing"
 
 	"settle.example/settle/app/screen/home"
-	"settle.example/settle/app/screen/welcome"
+	"settle.example/settle/app/screen/smallscheme"
+	"settle.example/settle/app/screen/volunteering"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/cards"
-	"settle.example/settle/app/ui/smallscheme"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/amend"
 	"settle.example/settle/marketplace/bookings"
@@ -20,9 +20,9 @@ import (
 )
 
 // failing is a section that cannot be read.
-type failing struct{ cards.Section }
+type failing struct{ cards.OwnSection }
 
-func (failing) Read(context.Context, command.Me) (func(*cards.Page), error) {
+func (failing) Read(context.Context, command.Me) (func(*cards.OwnPage), error) {
 	return nil, core.Errorf(core.Damaged, "It is damaged.")
 }
 
@@ -42,7 +42,7 @@ func TestEachTaskIsShownOnceAsACardOrARow(t *testing.T) {
 	showsOnce(w, card, uncovered)
 	w.lacks(row)
 
-	w.Put(home.New(w.Desk, w.store, homePage, failing{welcome.Section(w.Desk, w.store)}))
+	w.Put(home.New(w.Desk, w.store, homePage, failing{volunteering.Section(w.Desk, w.store)}))
 	showsOnce(w, "It is damaged.", row, uncovered)
 	w.lacks(card)
 

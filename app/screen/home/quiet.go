@@ -15,13 +15,12 @@ import (
 	"settle.example/settle/marketplace/arrivals/roster"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/query"
 )
 
 // quietLists words the lists of tasks that are left off Home.
 var quietLists = map[command.Quiet]struct{ title, about string }{
-	query.QuietNotYet: {"Coming up", "You do not need to do these yet. They will appear on the Home page when you do."},
-	query.QuietOld:    {"Not recorded", "These are over 2 weeks old. Reports count them as not done until you record them."},
+	command.QuietNotYet: {"Coming up", "You do not need to do these yet. They will appear on the Home page when you do."},
+	command.QuietOld:    {"Not recorded", "These are over 2 weeks old. Reports count them as not done until you record them."},
 }
 
 func quietTitle(reason command.Quiet, tasks int) string {
@@ -37,8 +36,8 @@ func (s *screen) quietCard(d pageData) []fyne.CanvasObject {
 			links = append(links, xwidget.NewLink(quietTitle(reason, tasks), func() { s.desk.Go(to) }))
 		}
 	}
-	add(query.QuietNotYet, d.NotYet)
-	add(query.QuietOld, d.Old)
+	add(command.QuietNotYet, d.NotYet)
+	add(command.QuietOld, d.Old)
 	if len(links) == 0 {
 		return nil
 	}
@@ -48,17 +47,17 @@ func (s *screen) quietCard(d pageData) []fyne.CanvasObject {
 // quietHead explains a list, and lets a lead answer many old tasks at once.
 func (s *screen) quietHead(d pageData) fyne.CanvasObject {
 	about := xwidget.NewText(xwidget.Body, quietLists[s.query.Quiet].about)
-	if s.query.Quiet != query.QuietOld || !s.desk.Me().Roles.Has(core.RoleLead|core.RoleCoordinator) {
+	if s.query.Quiet != command.QuietOld || !s.desk.Me().Roles.Has(core.RoleLead|core.RoleCoordinator) {
 		return about
 	}
 	buttons := xwidget.Flow(look.Space8)
 	record := func(label string, kind asplanned.Kind, only []core.ID) {
 		if len(only) > 0 {
-			buttons.Add(ui.CompactButton(xwidget.Secondary, label, func() { forms.PlannedformOpen(s.desk, s.data, kind, only...) }))
+			buttons.Add(ui.CompactButton(xwidget.Secondary, label, func() { forms.OpenAsPlanned(s.desk, s.data, kind, only...) }))
 		}
 	}
 	record("Record arrivals and pickups", asplanned.Arrival, slices.Concat(d.Counted[command.TaskMarkArrived], d.Counted[command.TaskFinishPairing]))
-	record(forms.PlannedformLabel(asplanned.Check), asplanned.Check, d.Counted[command.TaskRightToRent])
+	record(forms.AsPlannedLabel(asplanned.Check), asplanned.Check, d.Counted[command.TaskRightToRent])
 	record("Record departures", asplanned.Departure, d.Counted[command.TaskMarkLeft])
 	if people := slices.Concat(d.Counted[arrivals.TaskJourneySteps], d.Counted[taskNoNextHome]); len(people) > 0 {
 		buttons.Add(s.buttonTo("Mark steps as done", inNeedAt(roster.Supported).WithPeople(people).Set("do", "steps")))

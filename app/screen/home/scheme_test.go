@@ -8,9 +8,9 @@ import (
 
 	"settle.example/settle/app/screen/home"
 	"settle.example/settle/app/screen/myrooms"
-	"settle.example/settle/app/screen/welcome"
+	"settle.example/settle/app/screen/smallscheme"
+	"settle.example/settle/app/screen/volunteering"
 	"settle.example/settle/app/ui"
-	"settle.example/settle/app/ui/smallscheme"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
@@ -45,7 +45,7 @@ func open(s *smallscheme.Scheme, on *storetest.Computer) *window {
 
 // show gives the page a host's and a volunteer's cards, as the program does.
 func (w *window) show(r ui.Route) {
-	w.screen = home.New(w.Desk, w.store, r, myrooms.Section(w.Desk, w.store), welcome.Section(w.Desk, w.store))
+	w.screen = home.New(w.Desk, w.store, r, myrooms.Section(w.Desk, w.store), volunteering.Section(w.Desk, w.store))
 	w.Put(w.screen)
 }
 

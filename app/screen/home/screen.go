@@ -28,11 +28,11 @@ import (
 
 // Data is what the page reads.
 type Data interface {
-	signup.Source
+	signup.AppealSource
 	asplanned.Source
-	forms.Source
-	forms.FolderformSource
-	payment.RentpaidSource
+	forms.CallSource
+	forms.FolderSource
+	payment.HostRentSource
 	roster.Counter
 	standing.ConflictData
 	travel.Source
@@ -44,7 +44,7 @@ type pageData struct {
 	roster.Home
 	counted   bool // Home has more than its Agenda
 	conflicts map[core.ID]standing.Conflict
-	sections  []func(*cards.Page)
+	sections  []func(*cards.OwnPage)
 }
 
 // worded returns the tasks that the page may write out.
@@ -71,8 +71,8 @@ type screen struct {
 	latest ui.Latest
 	folds  parts.Folds
 
-	sections []cards.Section // see [NewWith]
-	repay    *fyne.Container // see loadRepayments
+	sections []cards.OwnSection // see [NewWith]
+	repay    *fyne.Container    // see loadRepayments
 	rentLoad ui.Latest
 
 	header     *xwidget.PageHeader
@@ -88,12 +88,12 @@ var (
 // New makes the summary. With the choice "tasks" it lists those of one kind, or "today", "all", "not_yet" or "old", starting at "from".
 // For a coordinator, "own" leaves out other leads' routine work, and "trust" lists only that. The sections are for anyone who has
 // no pages of their own for hosting and volunteering.
-func New(desk ui.Desk, data Data, r ui.Route, sections ...cards.Section) ui.Screen {
+func New(desk ui.Desk, data Data, r ui.Route, sections ...cards.OwnSection) ui.Screen {
 	if r == ui.Reminders() {
 		return cards.NewReminders(desk, data)
 	}
 	s := &screen{desk: desk, data: data, route: r, query: queryOf(r)}
-	if s.query.Summary && cards.IsHome(desk.Me()) && !desk.Me().Person.IsZero() {
+	if s.query.Summary && cards.OwnPageIsHome(desk.Me()) && !desk.Me().Person.IsZero() {
 		s.sections = sections
 		s.query.Every, s.query.Limit = true, tasksAPage
 	}
@@ -227,7 +227,7 @@ func (s *screen) Help() []ui.HelpSection {
 	add(core.RoleGuardian, "Concerns", concernsAreElsewhere)
 	add(leads|core.RoleHost|core.RoleVolunteer, "Coming up", "Your next guests and pickups are listed here, "+
 		"with anything that has changed since you agreed. They move to Today on the day before.")
-	add(leads|core.RoleHost, "Double bookings", ui.DoubleBookings)
+	add(leads|core.RoleHost, "Double bookings", ui.DoubleBookingsHelp)
 	add(leads|core.RoleHost, "Late answers", "A request expires if nobody answers it. "+
 		"Once the host accepts, the lead has up to 3 working days to confirm. After that, the nights can go to someone else.")
 	add(leads, "Tasks that are not shown", "Select “Coming up” for tasks that you cannot do yet. Select “Not recorded” for "+

@@ -7,10 +7,10 @@ import (
 	"testing"
 
 	"settle.example/settle/app/screen/home"
-	"settle.example/settle/app/screen/welcome"
+	"settle.example/settle/app/screen/smallscheme"
+	"settle.example/settle/app/screen/volunteering"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/forms"
-	"settle.example/settle/app/ui/smallscheme"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
@@ -58,7 +58,7 @@ func TestFirstStepsReplaceTheZerosUntilDoneOrSkipped(t *testing.T) {
 	uitest.Find(w.Page(), func(l *xwidget.Link) bool { return strings.HasPrefix(l.Text, "Show later steps") }).OnTapped()
 	expect.Equal(t, w.leadsTo("View rent cap"), ui.To(ui.PageCap))
 	w.press(today.KindOf(today.StepFolder).Button)
-	expect.Equal(t, w.LastDialog().Title, forms.FolderformLabel)
+	expect.Equal(t, w.LastDialog().Title, forms.FolderLabel)
 	w.screen.(ui.Reloader).Reload(core.Change{})
 	w.lacks("Check the rent cap")
 	for range today.FirstSteps() {
@@ -108,7 +108,7 @@ func TestAVolunteerWhoseCardsFailIsLedToTheirOwnPage(t *testing.T) {
 		s.Ask(offer, guest)
 	}
 	w := open(s, tomasz)
-	w.Put(home.New(w.Desk, w.store, homePage, failing{welcome.Section(w.Desk, w.store)}))
+	w.Put(home.New(w.Desk, w.store, homePage, failing{volunteering.Section(w.Desk, w.store)}))
 	w.lacks("Staying now")
 	expect.Equal(t, w.leadsTo("View requests"), ui.To(ui.PageWelcome).Set("view", "mine"))
 }

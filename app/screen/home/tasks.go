@@ -159,7 +159,7 @@ func (s *screen) taskButtons(t command.Task) []fyne.CanvasObject {
 // callButtons replaces a task's ways, because the call's form has them all.
 func (s *screen) callButtons(call arrivals.TickStep) []fyne.CanvasObject {
 	view := ui.CompactButton(xwidget.Quiet, "View arrival", func() { s.desk.Go(ui.ToID(ui.PageArrival, call.Arrival)) })
-	open := func() { forms.CallformOpen(s.desk, s.data, call.Arrival, call.Step) }
+	open := func() { forms.OpenGuestCall(s.desk, s.data, call.Arrival, call.Step) }
 	return []fyne.CanvasObject{ui.CompactButton(xwidget.Secondary, catchup.Label(call.Step), open), view}
 }
 
@@ -193,7 +193,7 @@ func (s *screen) recordButton(task core.TaskKind, only ...core.ID) fyne.CanvasOb
 	if !ok || !s.desk.Me().Roles.Has(core.RoleLead|core.RoleCoordinator) {
 		return nil
 	}
-	return ui.CompactButton(xwidget.Secondary, forms.PlannedformLabel(kind), func() { forms.PlannedformOpen(s.desk, s.data, kind, only...) })
+	return ui.CompactButton(xwidget.Secondary, forms.AsPlannedLabel(kind), func() { forms.OpenAsPlanned(s.desk, s.data, kind, only...) })
 }
 
 func isIncident(t command.Task) bool { return today.KindOf(t.Kind).Topic == today.TopicIncident }

@@ -5,7 +5,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
-	"settle.example/settle/app/ui/smallscheme"
+	"settle.example/settle/app/screen/smallscheme"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/command"
@@ -23,7 +23,7 @@ func rowsFor(s *smallscheme.Scheme, on *storetest.Computer) (*screen, *uitest.De
 
 func TestOnlyALeadsTaskIsShortAndHasOneButton(t *testing.T) {
 	s := smallscheme.New(t)
-	task := command.Task{Kind: command.TaskPlaceArrival, Title: "A long title", Detail: "Long words", Short: command.Short{Title: "Brief", Detail: "Few"}}
+	task := command.Task{Kind: command.TaskPlaceArrival, Title: "A long title", Detail: "Long words", Short: command.ShortWords{Title: "Brief", Detail: "Few"}}
 	task.MendedBy([]command.Way{{Label: "First way"}, {Label: "Second way"}})
 	for on, want := range map[*storetest.Computer]string{
 		s.Founder: "Brief Few First way More",

@@ -49,7 +49,7 @@ func silenceWarning(trusts []roster.Trust) string {
 	silent := map[string]core.Date{}
 	for _, t := range trusts {
 		if !t.SilentSince.IsZero() {
-			silent[assets.Short(t.Name)] = t.SilentSince
+			silent[assets.ShortOrgName(t.Name)] = t.SilentSince
 		}
 	}
 	return computer.SilenceWarning(silent)
@@ -65,7 +65,7 @@ func tableRow(trust, staying, arriving, noBed, waiting, rent fyne.CanvasObject) 
 }
 
 func (s *screen) trustRow(d pageData, t roster.Trust) fyne.CanvasObject {
-	name := assets.Short(t.Name)
+	name := assets.ShortOrgName(t.Name)
 	link := func(text, meaning string, to ui.Route) *fyne.Container {
 		l := xwidget.NewLink(text, func() { s.desk.Go(to) })
 		l.Hint = meaning + " at " + name

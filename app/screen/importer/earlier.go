@@ -46,7 +46,7 @@ func (s *screen) withdraw(l intake.Last) {
 			". It will withdraw their unanswered requests, except any shared with someone from another list.",
 	}, func() {
 		var stopped int
-		ui.Long(s.desk, "Withdrawing the requests", func(ctx context.Context, _ func(int, int)) (err error) {
+		ui.RunLong(s.desk, "Withdrawing the requests", func(ctx context.Context, _ func(int, int)) (err error) {
 			stopped, err = l.StopSearches(ctx, s.store)
 			return err
 		}, func() {

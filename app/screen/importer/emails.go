@@ -73,7 +73,7 @@ func (s *screen) photoCard() fyne.CanvasObject {
 		notes = s.photos.Outcome()
 	} else if len(s.photos.Photos) > 0 {
 		title = "Choose the photos to keep"
-		content.Add(xwidget.NewText(xwidget.Body, intake.Warning))
+		content.Add(xwidget.NewText(xwidget.Body, intake.PhotoWarning))
 		tiles := s.photoTiles()
 		content.Add(xwidget.FormColumn(float32(len(tiles))*220, xwidget.Columns(5, 170, look.Space16, tiles...)))
 	}
@@ -105,12 +105,12 @@ func (s *screen) photoTiles() (tiles []fyne.CanvasObject) {
 func (s *screen) thank() {
 	plan := s.plan
 	read := func(ctx context.Context) ([]members.KnownMember, error) { return plan.Members(ctx, s.store) }
-	ui.DeskworkLoad(s.desk, new(ui.Latest), read, func(people []members.KnownMember) {
-		var all []standing.Email
+	ui.LoadOrFail(s.desk, new(ui.Latest), read, func(people []members.KnownMember) {
+		var all []standing.ThanksEmail
 		for _, m := range people {
-			all = append(all, standing.Email{To: m.ID, Name: m.Name, Draft: thanks.Offered})
+			all = append(all, standing.ThanksEmail{To: m.ID, Name: m.Name, Draft: thanks.Offered})
 		}
-		standing.Show(s.desk, s.store, all...)
+		standing.DraftThanks(s.desk, s.store, all...)
 	})
 }
 

@@ -8,8 +8,8 @@ import (
 	"testing"
 
 	"settle.example/settle/app/screen/importer"
+	"settle.example/settle/app/screen/smallscheme"
 	"settle.example/settle/app/ui"
-	"settle.example/settle/app/ui/smallscheme"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
@@ -179,7 +179,7 @@ func TestAHallGetsOnePostcodeAndItsRentPeriod(t *testing.T) {
 	expect.Lacks(t, uitest.Said(desk.Page()), "Set the rent cap")
 	fieldLabelled(t, desk, "Rent period").Control.(*xwidget.Select).OnChanged(xwidget.Option{Value: "month"})
 	uitest.Press(t, desk, "Import 1 room")
-	room := theRooms(t, scheme)[0]
+	room := listedRooms(t, scheme)[0]
 	expect.Equal(t, room.Outcode, "GU2")
 	expect.Equal(t, room.Week, 90_00)
 	s.(ui.Paster).Pasted("Room,Rent\nC1,390\n") // perhaps another hall
@@ -209,7 +209,7 @@ func TestANamedListKeepsASecondHallSeparate(t *testing.T) {
 	chooseType(t, desk, "trust")
 	uitest.Wants(t, desk.Page(), "2 new")
 	uitest.Press(t, desk, "Import 2 rooms")
-	expect.Len(t, theRooms(t, scheme), 4)
+	expect.Len(t, listedRooms(t, scheme), 4)
 }
 
 func TestOnlyThoseWhoCanAddPeopleAreOfferedThatImport(t *testing.T) {

@@ -63,7 +63,7 @@ func (p planned) accepted() int {
 	return p.plan.Accepted()
 }
 
-func (p planned) apply(ctx context.Context, store Store, photos intake.Set, progress func(int, int)) (intake.Result, error) {
+func (p planned) apply(ctx context.Context, store Store, photos intake.PhotoSet, progress func(int, int)) (intake.Result, error) {
 	if p.signUps != nil {
 		return photos.Import(ctx, store, p.signUps, progress)
 	}
@@ -162,13 +162,13 @@ func (s *screen) inviteCard() fyne.CanvasObject {
 
 func (s *screen) askToInvite() {
 	plan := s.plan
-	ui.DeskworkLoad(s.desk, new(ui.Latest), func(ctx context.Context) (safety.Notice, error) {
+	ui.LoadOrFail(s.desk, new(ui.Latest), func(ctx context.Context) (safety.CopyNotice, error) {
 		people, err := plan.Members(ctx, s.store)
 		if err != nil {
-			return safety.Notice{}, err
+			return safety.CopyNotice{}, err
 		}
-		return safety.Read(ctx, s.store, safety.ForList, people)
-	}, func(n safety.Notice) {
+		return safety.Read(ctx, s.store, safety.CopyNoticeForList, people)
+	}, func(n safety.CopyNotice) {
 		s.desk.Ask(ui.Question{
 			Title: n.Question, Verb: "Choose where to save", Keep: "Cancel",
 			Body: n.Text + "\n\nSettle will save a file with an invitation code for each person. " +

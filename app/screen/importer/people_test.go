@@ -26,6 +26,6 @@ func TestAFormAddsEachPersonAndRoomOnceAndOffersInvitations(t *testing.T) {
 
 	s.(ui.Paster).Pasted(form)
 	uitest.Lacks(t, desk.Page(), "Import all")
-	expect.Len(t, theRooms(t, scheme), 1)
-	expect.Equal(t, theRooms(t, scheme)[0].HostName, "Nora Field")
+	expect.Len(t, listedRooms(t, scheme), 1)
+	expect.Equal(t, listedRooms(t, scheme)[0].HostName, "Nora Field")
 }

@@ -23,7 +23,7 @@ func TestThePreviewAsksBeforeItGuesses(t *testing.T) {
 	paste("90", "What type of rooms are these?", "trust")
 	paste("95", "", "")
 	paste("90", "Go back to the earlier rent for “Attic” (line 2)?", "yes")
-	listed := theRooms(t, scheme)
+	listed := listedRooms(t, scheme)
 	expect.Len(t, listed, 1)
 	expect.Equal(t, []any{listed[0].Supply, listed[0].Week}, []any{core.SupplyTrust, core.Pence(9000)})
 }

@@ -22,7 +22,7 @@ func TestThePreviewAsksWhetherARowCorrectsARoom(t *testing.T) {
 	question := fieldLabelled(t, desk, "Is “Garden room” (line 2) the same room as “Gardn room”?").Control.(*xwidget.RadioGroup)
 	question.OnChanged(xwidget.Option{Value: "yes"})
 	uitest.Press(t, desk, "Import 1 room")
-	listed := theRooms(t, scheme)
+	listed := listedRooms(t, scheme)
 	expect.Len(t, listed, 1)
 	expect.Equal(t, listed[0].Title, "Garden room")
 }

@@ -6,8 +6,8 @@ import (
 
 	"settle.example/settle/app/invite"
 	"settle.example/settle/app/screen/importer"
+	"settle.example/settle/app/screen/smallscheme"
 	"settle.example/settle/app/ui"
-	"settle.example/settle/app/ui/smallscheme"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/core"
@@ -22,7 +22,7 @@ import (
 type inviting struct{ *sqlite.Store }
 
 func (s inviting) InviteMany(ctx context.Context, people []members.KnownMember, path string, now core.Instant, progress func(int, int)) (string, error) {
-	job := invite.Job{People: people, Path: path, Until: core.InstantOf(now.Time().AddDate(0, 0, invite.Days)), Progress: progress}
+	job := invite.MailMerge{People: people, Path: path, Until: core.InstantOf(now.Time().AddDate(0, 0, invite.MailMergeDays)), Progress: progress}
 	n, err := job.Run(ctx, s.Store)
 	return job.Summary(n), err
 }
@@ -54,7 +54,7 @@ func expected(t *testing.T, scheme *smallscheme.Scheme) []guests.ArrivalRow {
 	return arrivals
 }
 
-func theRooms(t *testing.T, scheme *smallscheme.Scheme) []rooms.RoomRow {
+func listedRooms(t *testing.T, scheme *smallscheme.Scheme) []rooms.RoomRow {
 	t.Helper()
 	all, err := scheme.Founder.Rooms(t.Context(), rooms.RoomFilter{})
 	expect.NoError(t, err)

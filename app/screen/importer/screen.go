@@ -24,7 +24,7 @@ import (
 
 // Store receives the rows and their photos, and invites the people in them.
 type Store interface {
-	intake.Store
+	intake.PhotoStore
 	thanks.Source
 	// InviteMany saves invitations for a mail merge in a new file, and returns what to tell the user.
 	InviteMany(ctx context.Context, people []members.KnownMember, path string, now core.Instant,
@@ -41,7 +41,7 @@ type screen struct {
 	b        input
 	recalled bool // the mapping of the last list with this layout is in use
 	planned
-	photos intake.Set
+	photos intake.PhotoSet
 	unsure map[int]bool // the columns that were detected with a doubt
 
 	nameless *intake.Table // the list that the user has said has no names
@@ -54,10 +54,10 @@ type screen struct {
 	changed   []core.ID      // the records that it added or changed
 	last      *intake.Last   // the import that can be undone, or nil
 
-	earlier []intake.Last        // of this kind
-	stays   []intake.IntakeStays // what the undo kept
-	isPart  bool                 // it describes the rooms or offers of a list of people
-	invited string               // what became of the invitations
+	earlier []intake.Last       // of this kind
+	stays   []intake.KeptRecord // what the undo kept
+	isPart  bool                // it describes the rooms or offers of a list of people
+	invited string              // what became of the invitations
 
 	reading       ui.Latest // and planning, so that a new file cancels every step for the last one
 	dates, latest ui.Latest
@@ -158,11 +158,11 @@ func (s *screen) read(sheet string, from origin, open func(sheet string) (*intak
 	}
 	s.b.table, s.planned, s.result = nil, planned{}, nil
 	s.wait("Reading the file…")
-	var photos intake.Set
+	var photos intake.PhotoSet
 	ui.Load(s.desk.Work(), &s.reading, func(ctx context.Context) (*intake.Table, error) {
 		t, err := open(sheet)
 		if err == nil {
-			photos, err = intake.Read(ctx, t, from.paths, from.pasted)
+			photos, err = intake.ReadPhotos(ctx, t, from.paths, from.pasted)
 		}
 		return t, err
 	}, func(t *intake.Table, err error) {
@@ -269,7 +269,7 @@ type recordingStore struct {
 	changed []core.ID
 }
 
-// Do implements [intake.IntakeStore].
+// Do implements [intake.Store].
 func (n *recordingStore) Do(ctx context.Context, c command.Command) (command.Receipt, error) {
 	r, err := n.Store.Do(ctx, c)
 	n.changed = append(n.changed, r.Subjects...)
@@ -344,7 +344,7 @@ func (s *screen) undo(last intake.Last) {
 func (s *screen) saveRejects() {
 	plan := s.plan
 	name := strings.TrimSuffix(filepath.Base(s.b.table.Name), filepath.Ext(s.b.table.Name)) + "-rejects.csv"
-	file := ui.File{
+	file := ui.FileToSave{
 		Title: "Save the rejected rows", Name: name, What: "The list of rejected rows", Advice: "Correct them in that file, then import it.",
 	}
 	file.Save(s.desk, func(ctx context.Context, path string) error {
@@ -395,7 +395,7 @@ func (s *screen) trouble(err error) {
 func (s *screen) choose() {
 	s.b.table = nil
 	parts := []fyne.CanvasObject{}
-	if left := messageCard("Records that were kept", s.stays, func(l intake.IntakeStays) fyne.CanvasObject {
+	if left := messageCard("Records that were kept", s.stays, func(l intake.KeptRecord) fyne.CanvasObject {
 		if l.Name != "" {
 			l.Why = l.Name + ": " + l.Why
 		}

@@ -42,7 +42,7 @@ type answers struct {
 	Adults      int
 	Children    int
 	Languages   []string
-	Household   rooms.Notes
+	Household   rooms.HouseholdNotes
 	Commute     core.Commute // zero unless it is to be saved
 
 	Week core.Pence
@@ -171,7 +171,7 @@ func hundredths(degrees float64) int32 {
 }
 
 func (a *answers) words() rooms.RoomWords {
-	return rooms.RoomWords{Title: a.Title, Description: a.Description, HouseRules: a.Rules, Notes: a.Household}
+	return rooms.RoomWords{Title: a.Title, Description: a.Description, HouseRules: a.Rules, HouseholdNotes: a.Household}
 }
 
 func (a *answers) contact() rooms.RoomContact {

@@ -12,6 +12,7 @@ import (
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/imports"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/rooms/offering"
 )
@@ -144,11 +145,11 @@ func (c addHost) Decide(v command.View) (_ []core.Draft, err error) {
 
 // knownAs returns the member with a new host's name and email address, or zero. It refuses a partial match.
 func knownAs(v command.View, c imports.ImportPerson) (person core.ID, _ error) {
-	members, err := imports.KnownMembers(v)
+	known, err := members.AllKnown(v)
 	if err != nil {
 		return core.ID{}, err
 	}
-	for _, m := range members {
+	for _, m := range known {
 		sameName, sameEmail := written.Fold(m.Name) == written.Fold(c.Name), slices.Contains(m.Emails, strings.ToLower(c.Email))
 		switch {
 		case sameName && sameEmail && m.ID != v.Actor().Person && m.Roles != 0:

@@ -18,10 +18,10 @@ import (
 // anotherHome is the option for a home that is not there yet.
 const anotherHome = "new"
 
-// homeStep asks the [listing.Questions], and adds what only a member's computer knows: their homes and the cap.
+// homeStep asks the [listing.RoomQuestions], and adds what only a member's computer knows: their homes and the cap.
 type homeStep struct {
 	s      *screen
-	q      *listing.Questions
+	q      *listing.RoomQuestions
 	guests *guestQuestions
 
 	chosen           core.ID // the home
@@ -38,7 +38,7 @@ type homeStep struct {
 func newHomeStep(s *screen) *homeStep {
 	h := &homeStep{s: s, guests: newGuestQuestions(s.arrange), estimate: xwidget.NewText(xwidget.Body, "")}
 	h.earnings = xwidget.NewDetails("What you could earn", h.estimate)
-	h.q = listing.RoomformNew(s.desk.Now, core.MaxLine, h.suggestArea, s.arrange)
+	h.q = listing.NewRoomQuestions(s.desk.Now, core.MaxLine, h.suggestArea, s.arrange)
 	h.home = xwidget.NewSelect("Select", nil, func(o xwidget.Option) {
 		id, _ := core.ParseID(o.Value) // zero for another home
 		h.choose(id)
@@ -54,7 +54,7 @@ func newHomeStep(s *screen) *homeStep {
 }
 
 func (h *homeStep) content() fyne.CanvasObject {
-	aboutCap, aboutHousehold := []fyne.CanvasObject{h.fArea, h.homesOnly}, []fyne.CanvasObject{listing.Pair(h.guests.fWho, h.guests.fPets)}
+	aboutCap, aboutHousehold := []fyne.CanvasObject{h.fArea, h.homesOnly}, []fyne.CanvasObject{listing.FieldPair(h.guests.fWho, h.guests.fPets)}
 	return xwidget.VBox(look.Space16, h.fHome, h.q.Content(aboutCap, aboutHousehold))
 }
 

@@ -51,7 +51,7 @@ func newHostStep(s *screen) *hostStep {
 	h.fPhone, h.fEmail = xwidget.NewField("Phone", "Booked guests get this", h.phone), xwidget.NewField("Email", "Guests cannot see this", h.email)
 	h.fChecked = xwidget.NewField("Approve this host", "Settle only proposes the room after their "+s.checks.Words()+
 		". You can also record these later, under People.", h.checked)
-	h.who, h.contact = listing.Pair(h.fWhose, h.fOrg), listing.Pair(h.fPhone, h.fEmail)
+	h.who, h.contact = listing.FieldPair(h.fWhose, h.fOrg), listing.FieldPair(h.fPhone, h.fEmail)
 	return h
 }
 

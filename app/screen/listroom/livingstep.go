@@ -15,7 +15,7 @@ import (
 // livingStep asks what helps a lead to choose the right guest. Every answer is optional.
 type livingStep struct {
 	room            *core.Room
-	journey         *listing.Question
+	journey         *listing.CommuteQuestion
 	residents, when *xwidget.TextField
 	box             *fyne.Container
 
@@ -27,12 +27,12 @@ func newLivingStep(s *screen) *livingStep {
 	if s.room != nil {
 		l.room = &s.room.Room
 	}
-	l.journey = listing.New(s.desk, l.room, "")
+	l.journey = listing.NewCommuteQuestion(s.desk, l.room, "")
 	l.fResidents = xwidget.NewField("Who lives there", "For example, “A woman and her teenage son”. Do not include names.", l.residents)
 	l.fWhen = xwidget.NewField("When the room is free", "For example, “Term time only”. "+
 		"To stop requests for certain nights, block them in the room’s calendar.", l.when)
-	l.box = xwidget.VBox(look.Space16, xwidget.NewText(xwidget.Body, rooms.Question),
-		listing.Pair(l.journey.Workplace, l.journey.Way), l.journey.Minutes, l.fResidents, l.fWhen)
+	l.box = xwidget.VBox(look.Space16, xwidget.NewText(xwidget.Body, rooms.CommuteQuestion),
+		listing.FieldPair(l.journey.Workplace, l.journey.Way), l.journey.Minutes, l.fResidents, l.fWhen)
 	return l
 }
 
@@ -57,7 +57,7 @@ func (l *livingStep) write(a *answers) {
 func (l *livingStep) read(a *answers) {
 	a.Household.Residents, a.Household.Availability = strings.TrimSpace(l.residents.Text()), strings.TrimSpace(l.when.Text())
 	a.Commute = l.journey.Read()
-	if rooms.Answer(a.Commute) == rooms.CommuteTo(l.room, a.Commute.Site) {
+	if rooms.CommuteAnswer(a.Commute) == rooms.CommuteTo(l.room, a.Commute.Site) {
 		a.Commute = core.Commute{}
 	}
 }

@@ -78,7 +78,7 @@ func (p *premisesPart) arrange(a *answers) {
 	p.fSince.Hidden = !p.hasChanged()
 	p.fLodgers.Hidden = p.s.room == nil || !listed || p.s.unfinished() && home.RoomCount < 2 && a.Guests < 2
 	p.fHalved.Hidden = p.fLodgers.Hidden || a.Supply != core.SupplyHome
-	showLaw(p.law, rooms.Cautions(a.lawFacts(), p.chosen(), a.Lodgers, p.s.today()))
+	showLaw(p.law, rooms.LawCautions(a.lawFacts(), p.chosen(), a.Lodgers, p.s.today()))
 }
 
 // showLaw shows the legal notes that an answer triggers. Without any, the box takes no space.

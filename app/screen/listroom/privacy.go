@@ -18,7 +18,7 @@ func (s *screen) checkPrivacy(save func()) {
 		return true
 	}
 	remove := func() bool {
-		s.a.Title, s.a.Description, s.a.Rules, s.a.Household = safe.Title, safe.Description, safe.HouseRules, safe.Notes
+		s.a.Title, s.a.Description, s.a.Rules, s.a.Household = safe.Title, safe.Description, safe.HouseRules, safe.HouseholdNotes
 		return keep()
 	}
 	s.desk.Dialog("Remove private details?", xwidget.NewText(xwidget.Body, found+"\n\n"+giveaway.Why),

@@ -35,7 +35,7 @@ func (s *screen) refill(k pageData) {
 	}
 	s.contact = k.contact
 	s.arrange()
-	s.desk.Toast(parts.Notice, nil)
+	s.desk.Toast(parts.RefillNotice, nil)
 }
 
 // withEdits returns the stored answers with those that the user had changed.
@@ -44,8 +44,8 @@ func (a *answers) withEdits(was, entered answers) answers {
 	copyEdits(reflect.ValueOf(&all).Elem(), reflect.ValueOf(was), reflect.ValueOf(entered))
 	all.Features = mergeBits(a.Features, was.Features, entered.Features)
 	all.Included = mergeBits(a.Included, was.Included, entered.Included)
-	all.Languages = parts.Merge(a.Languages, was.Languages, entered.Languages)
-	all.Photos = parts.Merge(a.Photos, was.Photos, entered.Photos)
+	all.Languages = parts.MergeLists(a.Languages, was.Languages, entered.Languages)
+	all.Photos = parts.MergeLists(a.Photos, was.Photos, entered.Photos)
 	return all
 }
 

@@ -51,7 +51,7 @@ func newRoomStep(s *screen) *roomStep {
 	r.fLanguage = xwidget.NewField("Languages spoken at home", "", r.language)
 	r.fDoor = xwidget.NewField("How to get in", "This is only shared with people who can see the address.", r.door)
 	r.law = xwidget.VBox(look.Space16)
-	r.box = xwidget.VBox(look.Space16, listing.Pair(r.fBed, r.fBathroom), r.fGuests, r.fFeatures, r.law, r.fIncluded, r.fTitle,
+	r.box = xwidget.VBox(look.Space16, listing.FieldPair(r.fBed, r.fBathroom), r.fGuests, r.fFeatures, r.law, r.fIncluded, r.fTitle,
 		r.fDescription, xwidget.VBox(look.Space8, r.fLanguage, r.spoken), r.fDoor)
 	return r
 }
@@ -160,7 +160,7 @@ func (r *roomStep) check(a *answers, _ validation) {
 }
 
 func (r *roomStep) arrange(a *answers) {
-	showLaw(r.law, rooms.Cautions(a.lawFacts(), a.Declared.Premises, a.Lodgers, r.s.today()))
+	showLaw(r.law, rooms.LawCautions(a.lawFacts(), a.Declared.Premises, a.Lodgers, r.s.today()))
 	r.fLanguage.Hidden = a.Supply != core.SupplyHome
 	r.spoken.Hidden = r.fLanguage.Hidden
 	if r.s.room == nil && a.Title == "" {

@@ -55,7 +55,7 @@ func (s *cohort) Content() fyne.CanvasObject {
 	s.card = xwidget.NewPlainCard(s.grid)
 	s.counting = xwidget.VBox(0)
 	s.counting.Hide()
-	s.root = xwidget.NewTablePage(s.header, standing.WelcomeTabs(s.desk, "cohort"), s.body, s.counting, s.filters(), s.notes)
+	s.root = xwidget.NewTablePage(s.header, standing.VolunteerTabs(s.desk, "cohort"), s.body, s.counting, s.filters(), s.notes)
 	if s.readFields(); s.route.Get("show") == "recruit" {
 		s.showRecruits()
 	}
@@ -87,7 +87,7 @@ func (s *cohort) volunteerCell(l match.Line) xwidget.Cell {
 		cell.Warning = notApproved
 	}
 	if l.Volunteers[0].Warned {
-		cell.Warning = standing.WarningsTag
+		cell.Warning = standing.WarningLabel
 	}
 	return cell
 }

@@ -21,7 +21,7 @@ func (s *cohort) open(line match.Line) {
 	rank := func(ctx context.Context) (match.Ranking, error) {
 		return match.Read(ctx, s.data, match.Rank, line.Need)
 	}
-	ui.DeskworkLoad(s.desk, &s.aside, rank, func(ranking match.Ranking) {
+	ui.LoadOrFail(s.desk, &s.aside, rank, func(ranking match.Ranking) {
 		if s.proposal == nil || line.Kind != s.choice.Kind {
 			return
 		}

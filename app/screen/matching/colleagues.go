@@ -27,9 +27,9 @@ type colleagues struct {
 
 // Content implements [ui.Screen].
 func (s *colleagues) Content() fyne.CanvasObject {
-	add := func() { forms.Form{}.Open(s.desk) }
+	add := func() { forms.Colleague{}.Open(s.desk) }
 	s.header = xwidget.NewPageHeader("Colleagues", "International colleagues who already live in the UK and would like support.",
-		forms.Before(s.desk, s.data, xwidget.NewIconButton(xwidget.Primary, look.IconPlus, "Add a colleague", add))...)
+		forms.WithSupportPageButton(s.desk, s.data, xwidget.NewIconButton(xwidget.Primary, look.IconPlus, "Add a colleague", add))...)
 	s.search = xwidget.NewSearchField("Search by name, workplace or volunteer")
 	s.search.SetText(s.route.Get("text"))
 	s.search.OnChanged = func(string) { s.list() }
@@ -40,7 +40,7 @@ func (s *colleagues) Content() fyne.CanvasObject {
 	}, xwidget.RowsOf(&s.shown))
 	s.grid.OnActivated = func(row int) { s.open(s.shown[row]) }
 	s.grid.Empty = xwidget.NewText(xwidget.Muted, "Nobody matches your search.")
-	s.root = xwidget.NewTablePage(s.header, standing.WelcomeTabs(s.desk, "colleagues"), s.body, xwidget.NewFilterBar(xwidget.Sized(350, s.search)))
+	s.root = xwidget.NewTablePage(s.header, standing.VolunteerTabs(s.desk, "colleagues"), s.body, xwidget.NewFilterBar(xwidget.Sized(350, s.search)))
 	s.Reload(core.Change{})
 	return s.root
 }
@@ -89,7 +89,7 @@ func (s *colleagues) open(c match.Colleague) {
 	}
 	add(button, "Find a mentor", s.goes(ui.FindVolunteer(match.Need{Arrival: c.Colleague, Kind: core.OfferMentor})))
 	add(button, "Find a career coach", s.goes(ui.FindVolunteer(match.Need{Arrival: c.Colleague, Kind: core.OfferCoach})))
-	add(quietButton, "Edit details", func() { forms.Form{Record: c.RecordColleague, Title: c.Name}.Open(s.desk) })
+	add(quietButton, "Edit details", func() { forms.Colleague{Record: c.RecordColleague, Title: c.Name}.Open(s.desk) })
 	add(quietButton, "Save a copy of their data", func() { ui.SaveHeld(s.desk, s.data, c.Colleague) })
 	add(quietButton, "Remove", func() { s.remove(c) })
 	dismiss = s.desk.Sheet(c.Name, xwidget.VBox(look.Space16, titled(s.job(c), helpers(c)), actions))

@@ -15,7 +15,6 @@ import (
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/volunteers/match"
-	"settle.example/settle/marketplace/volunteers/named"
 	"settle.example/settle/marketplace/volunteers/waiting"
 )
 
@@ -159,8 +158,8 @@ func (s *person) otherWays(p prospects) []fyne.CanvasObject {
 		ways[0] = button("Add a volunteer", s.goes(ui.To(ui.PageOffer).Set("volunteer", "new").Set("kind", s.need.Kind.String())))
 	}
 	if slices.Contains(arrivals.NamedKinds, s.need.Kind) {
-		note := named.Note{Guest: s.need.Arrival, Kind: s.need.Kind}
-		enter := func() { forms.HelperformOpen(s.desk, note, func(command.Receipt) { s.back.OnTapped() }) }
+		note := match.NoteHelper{Guest: s.need.Arrival, Kind: s.need.Kind}
+		enter := func() { forms.AskForHelper(s.desk, note, func(command.Receipt) { s.back.OnTapped() }) }
 		ways = slices.Insert(ways, 0, fyne.CanvasObject(button("Name a "+s.need.Kind.String(), enter)))
 	}
 	if s.need.Kind == core.OfferPickup {
@@ -170,7 +169,7 @@ func (s *person) otherWays(p prospects) []fyne.CanvasObject {
 }
 
 func (p *page) arrangePickup(arrival core.ID, done func()) {
-	forms.Dialog{Arrival: arrival, Saved: done}.Open(p.desk, p.data)
+	forms.Pickup{Arrival: arrival, Saved: done}.Open(p.desk, p.data)
 }
 
 const addSomeone = "Add at least one volunteer to the list."

@@ -22,7 +22,7 @@ func (p *page) phone(pairing core.ID, otherwise string) {
 // phoneFirst follows a new search with the call to the volunteer whom it asked.
 func (s *person) phoneFirst(r command.Receipt) {
 	guest := s.need.Arrival
-	ui.DeskworkLoad(s.desk, new(ui.Latest), func(ctx context.Context) ([]match.Search, error) {
+	ui.LoadOrFail(s.desk, new(ui.Latest), func(ctx context.Context) ([]match.Search, error) {
 		return match.Read(ctx, s.data, match.Searches, []core.ID{guest})
 	}, func(searches []match.Search) {
 		for _, search := range searches {
@@ -71,7 +71,7 @@ func (s *person) followList() {
 	query := func(v command.View, about caution.Subject) (beforeAsking, error) {
 		return readBeforeAsking(v, about, first)
 	}
-	ui.DeskworkLoad(s.desk, &s.aside, func(ctx context.Context) (beforeAsking, error) {
+	ui.LoadOrFail(s.desk, &s.aside, func(ctx context.Context) (beforeAsking, error) {
 		return match.Read(ctx, s.data, query, caution.OfChoice(people))
 	}, func(b beforeAsking) {
 		s.ask.SetText(b.verb)

@@ -13,7 +13,6 @@ import (
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/volunteers"
 	"settle.example/settle/marketplace/volunteers/match"
 )
 
@@ -49,7 +48,7 @@ func describe(title string, c match.Candidate) fyne.CanvasObject {
 		words.Objects[0] = xwidget.Flow(look.Space8, words.Objects[0], xwidget.NewTag(look.Warning, notApproved))
 	}
 	if c.Warned {
-		words.Add(xwidget.Row(0, xwidget.NewTag(look.Warning, standing.WarningsTag)))
+		words.Add(xwidget.Row(0, xwidget.NewTag(look.Warning, standing.WarningLabel)))
 	}
 	if offered := strings.TrimSpace(c.Title + "\n" + c.Note); offered != "" {
 		words.Objects = slices.Insert(words.Objects, 1, fyne.CanvasObject(xwidget.NewText(xwidget.Body, offered)))
@@ -114,10 +113,10 @@ func (l *shortlist) otherRows() (rows []fyne.CanvasObject) {
 	for i, c := range rest[:min(len(rest), l.others)] {
 		if i == 0 {
 			rows = append(rows, xwidget.VBox(2, xwidget.NewText(xwidget.Heading, "Other volunteers"),
-				xwidget.NewText(xwidget.Caption, fmt.Sprintf("You can have up to %d volunteers on the list.", volunteers.MaxCallList))))
+				xwidget.NewText(xwidget.Caption, fmt.Sprintf("You can have up to %d volunteers on the list.", match.MaxCallList))))
 		}
 		add := l.editing(button("Add", nil), fmt.Sprint("add", i), func() { l.chosen = append(l.chosen, c) })
-		if len(l.chosen) >= volunteers.MaxCallList {
+		if len(l.chosen) >= match.MaxCallList {
 			add.Disable()
 		}
 		rows = append(rows, xwidget.Row(look.Space8, xwidget.Grow(describe(c.Name, c)), add))

@@ -34,7 +34,7 @@ type waitingList struct {
 func (s *waitingList) Content() fyne.CanvasObject {
 	s.filter = waiting.Filter{Org: s.route.Get("org"), Recent: s.route.Get("recent") != ""}
 	s.header = xwidget.NewPageHeader("Volunteers", "",
-		forms.Before(s.desk, s.data, xwidget.NewButton(xwidget.Primary, "Find volunteers", s.findVolunteers))...)
+		forms.WithSupportPageButton(s.desk, s.data, xwidget.NewButton(xwidget.Primary, "Find volunteers", s.findVolunteers))...)
 	s.search, s.doubt = xwidget.NewSearchField("Search by name, trust or type of help"), xwidget.VBox(0)
 	s.search.OnChanged = func(string) { s.list() }
 	columns := []xwidget.Column[waiting.Person]{
@@ -53,7 +53,7 @@ func (s *waitingList) Content() fyne.CanvasObject {
 	if s.filter != (waiting.Filter{}) {
 		filters = append(filters, quietButton("Show everyone who is waiting", s.goes(ui.WaitingForHelp())))
 	}
-	s.root = xwidget.NewTablePage(s.header, standing.WelcomeTabs(s.desk, "waiting"), s.body, xwidget.NewFilterBar(filters...), s.doubt)
+	s.root = xwidget.NewTablePage(s.header, standing.VolunteerTabs(s.desk, "waiting"), s.body, xwidget.NewFilterBar(filters...), s.doubt)
 	s.Reload(core.Change{})
 	return s.root
 }
@@ -90,7 +90,7 @@ func (s *waitingList) list() {
 }
 
 func (s *waitingList) trust(p waiting.Person) string {
-	return assets.Short(s.desk.Reference().OrganisationName(p.Org))
+	return assets.ShortOrgName(s.desk.Reference().OrganisationName(p.Org))
 }
 
 func awaitedWords(p waiting.Person) string {

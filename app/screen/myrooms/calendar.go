@@ -67,8 +67,8 @@ func otherRooms(ctx context.Context, data Data, d *rooms.RoomDetail) ([]rooms.Ro
 	if host.IsZero() {
 		return nil, nil
 	}
-	theRooms, err := data.Rooms(ctx, rooms.RoomFilter{Mine: true, Text: d.Facts.Outcode, State: new(core.RoomLive)})
-	return slices.DeleteFunc(theRooms, func(r rooms.RoomRow) bool { return r.Room == d.ID || cmp.Or(r.Host, r.Owner) != host }), err
+	listed, err := data.Rooms(ctx, rooms.RoomFilter{Mine: true, Text: d.Facts.Outcode, State: new(core.RoomLive)})
+	return slices.DeleteFunc(listed, func(r rooms.RoomRow) bool { return r.Room == d.ID || cmp.Or(r.Host, r.Owner) != host }), err
 }
 
 // show updates the busy nights.
@@ -122,14 +122,14 @@ func (c *calendar) offer() {
 	}
 }
 
-func (c *calendar) act(theCommand command.Command, done string) {
+func (c *calendar) act(cmd command.Command, done string) {
 	nights := dayRange(c.s.desk.Now(), c.chosen)
 	toast := done + ": " + nights + "."
 	if !c.s.d.KeptHere {
 		toast = "Your change has been saved for " + nights + ". It will take effect when the computer that manages " +
 			"this calendar receives it."
 	}
-	c.s.desk.Act(theCommand, toast, func(command.Receipt) {
+	c.s.desk.Act(cmd, toast, func(command.Receipt) {
 		c.clearSelection()
 		c.s.desk.Window().Canvas().Focus(c.days) // the focused button is gone
 		c.s.load()

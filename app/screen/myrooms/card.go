@@ -25,7 +25,7 @@ import (
 var listingTasks = []core.TaskKind{command.TaskCompleteRoom, command.TaskReprice, command.TaskReconfirm, "finish_offer"}
 
 // roomCard shows a room's photo, rent and state, and what it lacks.
-func (s *hosting) roomCard(p *cards.Page, r rooms.RoomRow, note string, only bool) fyne.CanvasObject {
+func (s *hosting) roomCard(p *cards.OwnPage, r rooms.RoomRow, note string, only bool) fyne.CanvasObject {
 	price := "Rent not set"
 	if r.Week > 0 {
 		price = r.Week.Week()
@@ -50,7 +50,7 @@ func (s *hosting) roomCard(p *cards.Page, r rooms.RoomRow, note string, only boo
 		}
 	}
 	add("View room and calendar", func() { s.desk.Go(ui.ToID(ui.PageMyRooms, r.Room)) })
-	return parts.Card(s.picture(r, only), words, cards.Text(xwidget.Body, lack), buttons)
+	return parts.Card(s.picture(r, only), words, cards.OptionalText(xwidget.Body, lack), buttons)
 }
 
 // readRoomNotes says, for each of the user's own rooms, who can stay and when the host is next away or has blocked it.
@@ -79,7 +79,7 @@ func (s *hosting) readRoomNotes(ctx context.Context, rooms []rooms.RoomRow, host
 
 // dayRange gives the first and last of some days as briefly as it can: "3 to 11 April".
 func dayRange(now time.Time, days core.Range) string {
-	first, last := cards.Day(now, days.From), cards.Day(now, days.To-1)
+	first, last := cards.ShortDay(now, days.From), cards.ShortDay(now, days.To-1)
 	if days.Nights() == 1 {
 		return last
 	}

@@ -16,7 +16,7 @@ import (
 )
 
 // addChange turns the task about a proposed change into a card. Its buttons lead to the booking's own dialogs.
-func (s *hosting) addChange(p *cards.Page, b stay) {
+func (s *hosting) addChange(p *cards.OwnPage, b stay) {
 	now := s.desk.Now()
 	open := slices.DeleteFunc(slices.Clone(b.fold.Changes), func(c core.BookingChange) bool {
 		return c.StateAt(core.InstantOf(now)) != core.ChangeOpen
@@ -28,14 +28,14 @@ func (s *hosting) addChange(p *cards.Page, b stay) {
 	terms := b.pay.After(&b.fold, change, core.DateOf(now), payment.ToHost)
 	deadline := xwidget.NewTag(look.Warning, "Answer by "+standing.By(now, change.Facts.Deadline))
 	p.Cover(command.TaskAnswerChange, b.Booking)
-	p.Requests = append(p.Requests, parts.Card(parts.Head(b.question(change.Facts), "", deadline), parts.Rows(parts.Terms(terms.InBrief()...)...),
+	p.Requests = append(p.Requests, parts.Card(parts.Head(b.question(change.Facts), "", deadline), parts.Rows(parts.FactsOfTerms(terms.InBrief()...)...),
 		xwidget.Flow(look.Space8, buttonTo(s.desk, p.AcceptKind(), "Accept", page.Set("do", "agree")),
 			buttonTo(s.desk, xwidget.Secondary, "Decline", page.Set("do", "refuse")),
 			buttonTo(s.desk, xwidget.Quiet, "Ask a question", page.Set("do", "ask")))))
 }
 
 func (b *stay) question(change core.ChangeProposed) string {
-	who := standing.Guest(b.BookingRow)
+	who := standing.GuestName(b.BookingRow)
 	switch more := int(change.Dates.To - b.Dates.To); {
 	case change.Week != b.Week:
 		return "Can the rent change for " + who + "?"

@@ -51,7 +51,7 @@ type stay struct {
 
 // ownRooms returns filters for the bookings in the user's own rooms. A lead's "mine" would include their guests'.
 func ownRooms(me command.Me, rooms []rooms.RoomRow) (all []bookings.BookingFilter) {
-	if cards.IsHome(me) {
+	if cards.OwnPageIsHome(me) {
 		return []bookings.BookingFilter{{Mine: true}}
 	}
 	for _, r := range rooms {
@@ -143,15 +143,15 @@ func readStay(ctx context.Context, data Data, b bookings.BookingRow) (s stay, er
 
 // termRows gives a host the dates and money. The booking's page and its dialogs have the terms in full.
 func termRows(terms payment.Rows) fyne.CanvasObject {
-	return parts.Rows(parts.Terms(terms.AtAGlance()...)...)
+	return parts.Rows(parts.FactsOfTerms(terms.AtAGlance()...)...)
 }
 
-func (s *hosting) addStays(p *cards.Page, m listData) {
+func (s *hosting) addStays(p *cards.OwnPage, m listData) {
 	for _, b := range m.stays {
 		if p.HasTask(b.Booking, command.TaskConflict) {
 			continue
 		}
-		p.Cover(cards.Plan, b.Booking)
+		p.Cover(cards.PlanTasks, b.Booking)
 		s.addChange(p, b)
 		if m.money.wasPaidBy(b.GuestOrg) {
 			b.plan.ToDo = slices.DeleteFunc(slices.Clone(b.plan.ToDo), coming.Line.AsksForBankDetails)
@@ -167,32 +167,32 @@ func (s *hosting) addStays(p *cards.Page, m listData) {
 	}
 }
 
-func (s *hosting) stayCard(p *cards.Page, b stay, theRooms []rooms.RoomRow) fyne.CanvasObject {
+func (s *hosting) stayCard(p *cards.OwnPage, b stay, listed []rooms.RoomRow) fyne.CanvasObject {
 	report := xwidget.NewButton(xwidget.Quiet, "Report a problem", func() {
-		forms.Report(s.desk, s.data, safety.Report{Booking: b.Booking}, nil)
+		forms.ReportProblem(s.desk, s.data, safety.Report{Booking: b.Booking}, nil)
 	})
 	var notes []string
-	if len(theRooms) > 1 {
+	if len(listed) > 1 {
 		notes = append(notes, b.RoomTitle)
 	}
 	if b.State == core.StateAccepted {
 		notes = append(notes, "Waiting for the lead to confirm")
 	}
 	if b.Dates.To < core.DateOf(s.desk.Now()) {
-		notes = append(notes, "Was due to leave on "+cards.Day(s.desk.Now(), b.terms.Nights.To))
+		notes = append(notes, "Was due to leave on "+cards.ShortDay(s.desk.Now(), b.terms.Nights.To))
 	}
 	if b.HasChange && !p.HasTask(b.Booking, command.TaskAnswerChange) {
 		notes = append(notes, "A change has been proposed")
 	}
-	suspended := slices.ContainsFunc(theRooms, func(r rooms.RoomRow) bool { return r.Room == b.Room && r.State == core.RoomSuspended })
+	suspended := slices.ContainsFunc(listed, func(r rooms.RoomRow) bool { return r.Room == b.Room && r.State == core.RoomSuspended })
 	view := buttonTo(s.desk, xwidget.Quiet, "View booking", ui.ToID(ui.PageBooking, b.Booking))
 	return parts.Card(parts.Head(b.title(s.desk.Now(), suspended), strings.Join(notes, " · "), report, view),
-		cards.Warning(b.plan.Changes()...), termRows(b.terms), parts.Sentences(cards.Facts(b.details()...)...))
+		cards.WarningBanner(b.plan.Changes()...), termRows(b.terms), parts.Sentences(cards.PlanFacts(b.details()...)...))
 }
 
 // title only says that someone is coming or staying while nothing puts that in doubt.
 func (b *stay) title(now time.Time, suspended bool) string {
-	who, is, day := cmp.Or(b.Sharers, standing.Guest(b.BookingRow)), " is", core.DateOf(now)
+	who, is, day := cmp.Or(b.Sharers, standing.GuestName(b.BookingRow)), " is", core.DateOf(now)
 	if b.People > 1 {
 		is = " are"
 	}
@@ -223,17 +223,17 @@ func (b *stay) details() []coming.Line {
 	return slices.Concat(b.plan.Travel(), b.plan.Contacts(), b.plan.ToDo)
 }
 
-func (s *hosting) pastGuests(theBookings []bookings.BookingRow) fyne.CanvasObject {
+func (s *hosting) pastGuests(past []bookings.BookingRow) fyne.CanvasObject {
 	rows := xwidget.VBox(look.Space8)
-	for _, b := range theBookings {
-		name := xwidget.NewLink(standing.Guest(b), func() { s.desk.Go(ui.ToID(ui.PageBooking, b.Booking)) })
-		nights := listing.Dates(bookings.Dates(b))
-		if bookings.Nights(b) == 0 {
+	for _, b := range past {
+		name := xwidget.NewLink(standing.GuestName(b), func() { s.desk.Go(ui.ToID(ui.PageBooking, b.Booking)) })
+		nights := listing.Dates(bookings.ShownDates(b))
+		if bookings.ShownNights(b) == 0 {
 			nights = "Did not stay"
 		}
 		rows.Add(xwidget.VBox(0, name, xwidget.NewText(xwidget.Caption, nights)))
 	}
-	if len(theBookings) == 0 {
+	if len(past) == 0 {
 		rows.Add(xwidget.NewText(xwidget.Muted, "You have no past guests."))
 	}
 	all := buttonTo(s.desk, xwidget.Secondary, "View all bookings", ui.To(ui.PageBookings).Set("view", "list").Set("state", "any").Set("whose", "mine"))

@@ -20,7 +20,7 @@ func (s *hosting) Help() []ui.HelpSection {
 		{Heading: "Your rooms", Body: "Select “View room and calendar” to block nights, change the rent or pause the listing."},
 		{Heading: "Your guests and money", Body: "Select “View booking” to send a message, change the dates or see each payment from a trust. " +
 			"For earlier bookings, open “Past guests”. Settle does not record payments that a guest makes directly to you."},
-		{Heading: "Double bookings", Body: ui.DoubleBookings},
+		{Heading: "Double bookings", Body: ui.DoubleBookingsHelp},
 		{Heading: "Being approved", Body: "A recruitment lead checks each host and sees their home. This page shows which " +
 			"checks you are waiting for. Approval lasts 2 years, and a new home needs its own visit."},
 		{Heading: "Rooms over the rent cap", Body: "If your rent is higher than the rent cap for your area, your room is hidden from " +

@@ -64,7 +64,7 @@ func (s *roomPage) hostCard() fyne.CanvasObject {
 
 func (s *roomPage) nameHost() {
 	me := s.desk.Me()
-	ui.DeskworkLoad(s.desk, new(ui.Latest), func(ctx context.Context) ([]listing.Host, error) {
+	ui.LoadOrFail(s.desk, new(ui.Latest), func(ctx context.Context) ([]listing.Host, error) {
 		return listing.ManagedHosts(ctx, s.data, me)
 	}, func(hosts []listing.Host) {
 		choose := xwidget.NewSelect("Select a host", listing.HostOptions(hosts, s.d.Facts.HostOrg), nil)

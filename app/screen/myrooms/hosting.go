@@ -37,16 +37,16 @@ func newHosting(desk ui.Desk, data Data) *hosting {
 }
 
 // Section returns the cards of My rooms, for Home.
-func Section(desk ui.Desk, data Data) cards.Section {
+func Section(desk ui.Desk, data Data) cards.OwnSection {
 	s := newHosting(desk, data)
 	s.onHome = true
 	return s
 }
 
-// Read implements [cards.Section].
-func (s *hosting) Read(ctx context.Context, me command.Me) (func(*cards.Page), error) {
+// Read implements [cards.OwnSection].
+func (s *hosting) Read(ctx context.Context, me command.Me) (func(*cards.OwnPage), error) {
 	m, err := s.get(ctx, me)
-	return func(p *cards.Page) {
+	return func(p *cards.OwnPage) {
 		s.photos.Again()
 		s.addTo(p, m)
 	}, err
@@ -98,7 +98,7 @@ func (s *hosting) get(ctx context.Context, me command.Me) (m listData, err error
 	if err = m.readGuests(ctx, s.data, me, core.DateOf(s.desk.Now())); err != nil {
 		return m, err
 	}
-	if !hosts && !cards.IsHome(me) {
+	if !hosts && !cards.OwnPageIsHome(me) {
 		return m, nil
 	}
 	if m.money, err = readMoney(ctx, s.data, me.Person); err != nil {
@@ -108,7 +108,7 @@ func (s *hosting) get(ctx context.Context, me command.Me) (m listData, err error
 	return m, err
 }
 
-func (s *hosting) addTo(p *cards.Page, m listData) {
+func (s *hosting) addTo(p *cards.OwnPage, m listData) {
 	if m.approval.Host {
 		p.SetApproval(m.approval)
 	}
@@ -124,7 +124,7 @@ func (s *hosting) addTo(p *cards.Page, m listData) {
 	if n := m.counts[allRooms]; n > len(m.rooms) {
 		p.Folds = append(p.Folds, xwidget.NewLink("View all "+xwidget.CountOf(n, "room", "rooms"), func() { s.desk.Go(ui.To(ui.PageMyRooms)) }))
 	}
-	if len(m.past) > 0 || len(m.rooms) > 0 && cards.IsHome(s.desk.Me()) {
+	if len(m.past) > 0 || len(m.rooms) > 0 && cards.OwnPageIsHome(s.desk.Me()) {
 		p.Folds = append(p.Folds, s.folds.New("past", "Past guests", func() fyne.CanvasObject { return s.pastGuests(m.past) }))
 	}
 	s.addContact(p, m.contact, slices.ContainsFunc(m.rooms, s.isOwn))
@@ -132,7 +132,7 @@ func (s *hosting) addTo(p *cards.Page, m listData) {
 }
 
 // addContact is a fold, unless someone else has chosen that leads may answer for this host and see their address.
-func (s *hosting) addContact(p *cards.Page, d members.ContactDetails, hosts bool) {
+func (s *hosting) addContact(p *cards.OwnPage, d members.ContactDetails, hosts bool) {
 	const title = "How we contact you"
 	details := func() fyne.CanvasObject { return s.contactDetails(d, hosts) }
 	switch {

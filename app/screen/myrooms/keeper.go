@@ -7,7 +7,7 @@ import (
 
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
-	"settle.example/settle/app/ui/standing"
+	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
@@ -18,7 +18,7 @@ import (
 // keeper builds the card that shows and changes the room's keeper.
 func (s *roomPage) keeper() fyne.CanvasObject {
 	k, now := s.d.KeptBy, core.InstantOf(s.desk.Now())
-	content := xwidget.VBox(look.Space16, xwidget.VBox(look.Space4, xwidget.NewText(xwidget.Body, standing.KeptBy(k, now)),
+	content := xwidget.VBox(look.Space16, xwidget.VBox(look.Space4, xwidget.NewText(xwidget.Body, listing.KeptBy(k, now)),
 		xwidget.NewText(xwidget.Caption, "To prevent double bookings, only the computer that manages the calendar can "+
 			"confirm which nights are booked.")))
 	me := s.desk.Me()

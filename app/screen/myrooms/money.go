@@ -18,8 +18,8 @@ var taxRoute = ui.To(ui.PageMyRooms).Set("view", "tax")
 
 // money is a host's income this tax year, and all their rent from trusts.
 type money struct {
-	year payment.Year
-	rent payment.RentpaidAmounts
+	year payment.TaxYear
+	rent payment.Amounts
 }
 
 func readMoney(ctx context.Context, data Data, host core.ID) (m money, err error) {
@@ -60,7 +60,7 @@ func (m money) lastPayment(now time.Time) string {
 	if sum <= 0 {
 		return ""
 	}
-	return "Your last payment from a trust was " + payment.Pounds(sum) + " on " + cards.Day(now, on) + "."
+	return "Your last payment from a trust was " + payment.Pounds(sum) + " on " + cards.ShortDay(now, on) + "."
 }
 
 func (s *hosting) moneyCard(m money) fyne.CanvasObject {
@@ -87,5 +87,5 @@ func (s *hosting) moneyCard(m money) fyne.CanvasObject {
 		link = buttonTo(s.desk, xwidget.Quiet, "Income and tax", taxRoute)
 	}
 	return parts.Card(parts.Head("Income this tax year", "", link), parts.Sum(facts...),
-		cards.Text(xwidget.Caption, earlier))
+		cards.OptionalText(xwidget.Caption, earlier))
 }

@@ -32,7 +32,7 @@ const taskOvertaken core.TaskKind = "request_overtaken"
 // request is a request for a room, with what the host should read first.
 type request struct {
 	bookings.BookingRow
-	turn          rooms.Turn
+	turn          bookings.Turn
 	terms         payment.Rows
 	note, tenancy string
 }
@@ -95,13 +95,13 @@ func waiting(requests []request) (n int) {
 }
 
 // addRequests adds a card for each request. named says which room each is for.
-func addRequests(desk ui.Desk, p *cards.Page, requests []request, orgs members.OrgNames, named bool) {
+func addRequests(desk ui.Desk, p *cards.OwnPage, requests []request, orgs members.OrgNames, named bool) {
 	for _, b := range requests {
 		if p.HasTask(b.Booking, taskOvertaken) {
 			continue
 		}
 		group, _ := desk.Reference().StaffGroup(b.Group)
-		about := strings.Trim(group.Label+", "+assets.Short(orgs.Lookup(b.GuestOrg)), ", ")
+		about := strings.Trim(group.Label+", "+assets.ShortOrgName(orgs.Lookup(b.GuestOrg)), ", ")
 		if named {
 			about = strings.TrimSpace(about + "\nFor “" + b.RoomTitle + "”")
 		}
@@ -127,10 +127,10 @@ func (b *request) card(desk ui.Desk, about string, accept xwidget.ButtonKind) fy
 	} else if !b.TurnEnds.IsZero() {
 		others = "Other hosts may also have been asked."
 	}
-	return parts.Card(parts.Head(standing.Guest(b.BookingRow)+" would like to stay", about, deadline),
+	return parts.Card(parts.Head(standing.GuestName(b.BookingRow)+" would like to stay", about, deadline),
 		termRows(b.terms),
 		parts.Sentences(parts.Fact{Label: "Needs", Value: strings.Join(b.Needs.Labels(), ", ")}, parts.Fact{Label: "Lead’s note", Value: b.note}),
-		cards.Warning(b.tenancy), cards.Text(xwidget.Muted, others),
+		cards.WarningBanner(b.tenancy), cards.OptionalText(xwidget.Muted, others),
 		xwidget.Flow(look.Space8, buttonTo(desk, accept, "Accept", page.Set("do", "accept")),
 			buttonTo(desk, xwidget.Secondary, "Decline", page.Set("do", "decline")), buttonTo(desk, xwidget.Quiet, "View request", page)))
 }
@@ -141,6 +141,6 @@ func (b *request) answeredCard(desk ui.Desk, about string) fyne.CanvasObject {
 		waits += " You do not need to do anything else."
 	}
 	view := buttonTo(desk, xwidget.Quiet, "View booking", ui.ToID(ui.PageBooking, b.Booking))
-	return parts.Card(parts.Head("Request for "+standing.Guest(b.BookingRow), about, view),
+	return parts.Card(parts.Head("Request for "+standing.GuestName(b.BookingRow), about, view),
 		termRows(b.terms), xwidget.NewText(xwidget.Body, waits))
 }

@@ -126,17 +126,17 @@ func (s *roomPage) show() {
 	s.header.SetActions(buttonTo(s.desk, xwidget.Quiet, "View listing", ui.ToID(ui.PageRoom, s.d.ID)), change)
 	s.calendar.show(&s.d, s.others)
 	s.price.show(&s.d)
-	var cards cards.Page
+	var cards cards.OwnPage
 	addRequests(s.desk, &cards, s.requests, s.orgs, false)
 	main := xwidget.VBox(look.PageGap, slices.Concat(cards.Requests, cards.People)...)
 	main.Add(s.calendar.card)
 	main.Add(s.hostCard())
-	main.Add(listing.Card(s.desk, &s.d.Room, ""))
+	main.Add(listing.CommuteCard(s.desk, &s.d.Room, ""))
 	if c := s.guests(); c != nil {
 		main.Add(c)
 	}
 	if notes := s.d.Cautions(core.DateOf(s.desk.Now())); len(notes) > 0 {
-		main.Add(xwidget.NewTitledCard("Legal information about this room", listing.Dated(listing.Notes(notes...), core.DateOf(s.desk.Now()))))
+		main.Add(xwidget.NewTitledCard("Legal information about this room", listing.Dated(listing.LawNotes(notes...), core.DateOf(s.desk.Now()))))
 	}
 	aside := xwidget.VBox(look.PageGap, s.state(), s.price.card, s.instant(), s.keeper(), s.personal())
 	if s.d.AwaitsRent() {

@@ -9,9 +9,9 @@ import (
 	"fyne.io/fyne/v2"
 
 	"settle.example/settle/app/screen/myrooms"
+	"settle.example/settle/app/screen/smallscheme"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/cards"
-	"settle.example/settle/app/ui/smallscheme"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
@@ -59,12 +59,12 @@ func open(s *smallscheme.Scheme, at *storetest.Computer, r ui.Route) *uitest.Des
 }
 
 // home returns the host's cards on Home, beside some tasks.
-func (h hosted) home(tasks map[core.TaskKind][]core.ID) *cards.Page {
+func (h hosted) home(tasks map[core.TaskKind][]core.ID) *cards.OwnPage {
 	h.T.Helper()
 	desk := h.Desk(h.host)
 	add, err := myrooms.Section(desk, h.host.Store).Read(h.T.Context(), desk.Me())
 	expect.NoError(h.T, err)
-	page := &cards.Page{Agenda: today.Agenda{Counted: tasks}}
+	page := &cards.OwnPage{Agenda: today.Agenda{Counted: tasks}}
 	add(page)
 	return page
 }

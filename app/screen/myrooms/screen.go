@@ -26,9 +26,9 @@ import (
 type Data interface {
 	coming.Source
 	listing.HostSource
-	payment.YearSource
+	payment.TaxYearSource
 	safety.Source
-	payment.StatementSource
+	payment.IncomeSource
 	ui.ContactSource
 	Rooms(ctx context.Context, f rooms.RoomFilter) ([]rooms.RoomRow, error)
 	CountRooms(ctx context.Context, f rooms.RoomFilter) (int, error)
@@ -39,7 +39,7 @@ type Data interface {
 	Photo(ctx context.Context, id core.BlobID) ([]byte, error)
 	Computers(ctx context.Context) ([]query.ComputerRow, error)
 	// Turns returns which person or computer each booking waits for.
-	Turns(ctx context.Context, bookings []core.ID) (map[core.ID]rooms.Turn, error)
+	Turns(ctx context.Context, bookings []core.ID) (map[core.ID]bookings.Turn, error)
 }
 
 // New makes the page of all rooms, with an id that of one room, and with the parameter view=tax that of the income.
@@ -85,7 +85,7 @@ func (s *list) Content() fyne.CanvasObject {
 	if s.desk.Me().Roles.Has(core.RoleHost) {
 		actions = append(actions, buttonTo(s.desk, xwidget.Secondary, "Income and tax", taxRoute))
 	}
-	if !cards.IsHome(s.desk.Me()) {
+	if !cards.OwnPageIsHome(s.desk.Me()) {
 		actions = append(actions, xwidget.NewIconButton(xwidget.Secondary, look.IconUpload, "Import rooms", func() { s.desk.Go(ui.To(ui.PageImport).Set("what", "rooms")) }))
 	}
 	offer := xwidget.NewIconButton(xwidget.Secondary, look.IconPlus, "Offer a room", func() { s.desk.Go(ui.To(ui.PageListRoom)) })
@@ -159,7 +159,7 @@ func (s *list) show(m listData) {
 		s.table.show(m)
 		return
 	}
-	p := &cards.Page{}
+	p := &cards.OwnPage{}
 	s.addTo(p, m)
 	if len(m.rooms) == 0 && p.IsIdle() {
 		p.Tasks = append(p.Tasks, s.emptyState())
@@ -187,7 +187,7 @@ func buttonTo(desk ui.Desk, kind xwidget.ButtonKind, label string, to ui.Route) 
 
 // backLink leads to the page that has all the user's rooms.
 func backLink(desk ui.Desk) fyne.CanvasObject {
-	label, to := cards.Back(desk.Me(), "All my rooms", ui.To(ui.PageMyRooms))
+	label, to := cards.BackToOwnPage(desk.Me(), "All my rooms", ui.To(ui.PageMyRooms))
 	if manages(desk) {
 		label = "All our rooms"
 	}

@@ -56,7 +56,7 @@ func newTable(s *list) *table {
 		t.chips[i] = xwidget.NewChip(look.Icon{}, subset.label, func(bool) { t.choose(s.route.Set("show", subset.value)) })
 		filters.Add(t.chips[i])
 	}
-	_, requests := cards.Back(s.desk.Me(), "", ui.To(ui.PageCallSheet))
+	_, requests := cards.BackToOwnPage(s.desk.Me(), "", ui.To(ui.PageCallSheet))
 	t.requests = buttonTo(s.desk, xwidget.Secondary, "", requests)
 	filters.Add(t.requests)
 	t.grid = xwidget.NewTwoLineGrid(columns, t)
@@ -138,7 +138,7 @@ func (t *table) show(m listData) {
 	n := waiting(m.requests)
 	t.requests.Text, t.requests.Hidden = xwidget.CountOf(n, "request", "requests")+" to answer", n == 0
 	if m.approval.Host {
-		t.notices.Add(forms.Progress(m.approval))
+		t.notices.Add(forms.ApprovalProgress(m.approval))
 	}
 	t.notices.Hidden = len(t.notices.Objects) == 0
 	t.root.Refresh()

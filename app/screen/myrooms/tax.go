@@ -114,7 +114,7 @@ func readGuestStay(ctx context.Context, data Data, booking core.ID) (guestStay, 
 	if s.plan.Untold != nil {
 		s.LeftOn = 0
 	}
-	return guestStay{cmp.Or(s.Sharers, standing.Guest(s.BookingRow)), bookings.Dates(s.BookingRow)}, err
+	return guestStay{cmp.Or(s.Sharers, standing.GuestName(s.BookingRow)), bookings.ShownDates(s.BookingRow)}, err
 }
 
 // choose finds the year of the route, or else the current one.

@@ -36,7 +36,7 @@ func findUnclaimed(ctx context.Context, data Data, me command.Me, text string) (
 const unclaimedRead = 500
 
 // addUnclaimed adds a card for each room that is listed in the user's name, and a fold for the others.
-func (s *hosting) addUnclaimed(p *cards.Page, m listData) {
+func (s *hosting) addUnclaimed(p *cards.OwnPage, m listData) {
 	for _, r := range m.unclaimed {
 		managed := slices.ContainsFunc(m.rooms, func(room rooms.RoomRow) bool { return room.Room == r.Room })
 		if !r.Owner.IsZero() && !managed && !p.HasTask(r.Room, listingTasks...) {
@@ -69,7 +69,7 @@ func (s *hosting) claimFold() fyne.CanvasObject {
 func (s *hosting) searchUnclaimed(text string) {
 	me, found := s.desk.Me(), s.claim.found
 	read := func(ctx context.Context) ([]rooms.RoomRow, error) { return findUnclaimed(ctx, s.data, me, text) }
-	ui.DeskworkLoad(s.desk, &s.claim.latest, read, func(rows []rooms.RoomRow) {
+	ui.LoadOrFail(s.desk, &s.claim.latest, read, func(rows []rooms.RoomRow) {
 		found.Objects = nil
 		if len(rows) == 0 {
 			found.Add(xwidget.NewText(xwidget.Muted, "No unclaimed rooms match your search."))

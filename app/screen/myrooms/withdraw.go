@@ -43,7 +43,7 @@ func (s *roomPage) withdraw(to core.RoomState) {
 		}
 		return guests, nil
 	}
-	ui.DeskworkLoad(s.desk, new(ui.Latest), read, func(guests []*guestQuestion) {
+	ui.LoadOrFail(s.desk, new(ui.Latest), read, func(guests []*guestQuestion) {
 		switch {
 		case len(guests) > 0:
 			s.askAboutGuests(to, guests)
@@ -151,7 +151,7 @@ func (q *guestQuestion) build(desk ui.Desk, host string) fyne.CanvasObject {
 		q.leave.Hidden = o.Value != shortensStay
 		box.Refresh()
 	})
-	q.question = xwidget.NewField("Can "+host+" still have "+standing.Guest(q.BookingRow)+"?", standing.Word(q.State)+": "+q.WholeStay().String(), q.answer)
+	q.question = xwidget.NewField("Can "+host+" still have "+standing.GuestName(q.BookingRow)+"?", standing.Word(q.State)+": "+q.WholeStay().String(), q.answer)
 	q.day = xwidget.NewDateField(nil)
 	q.day.Now, q.day.Min, q.day.Max = desk.Now, q.today.Time(), (q.Dates.To - 1).Time()
 	q.leave = xwidget.NewField("New leaving date", "", q.day)

@@ -12,13 +12,12 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/nights"
 	"settle.example/settle/marketplace/report"
 )
 
 // openRow shows the stays behind a group.
-func (s *screen) openRow(r nights.NightsRow) {
+func (s *screen) openRow(r nights.Row) {
 	f := s.f
 	switch s.by {
 	case nights.ByHostOrg:
@@ -34,35 +33,35 @@ func (s *screen) openRow(r nights.NightsRow) {
 	default:
 		f.WithMonth = r.Month
 	}
-	s.open(s.keyOf(r), f, func(*bookings.Stay) {})
+	s.open(s.keyOf(r), f, func(*nights.Stay) {})
 }
 
 // open shows the stays that match a filter. trim removes the nights that the figure does not count.
-func (s *screen) open(title string, f nights.NightsFilter, trim func(*bookings.Stay)) {
+func (s *screen) open(title string, f nights.Filter, trim func(*nights.Stay)) {
 	f.By = 0
-	var whole []nights.NightsRow
-	ui.DeskworkLoad(s.desk, &s.staysLoad, func(ctx context.Context) (_ []bookings.Stay, err error) {
+	var whole []nights.Row
+	ui.LoadOrFail(s.desk, &s.staysLoad, func(ctx context.Context) (_ []nights.Stay, err error) {
 		if whole, err = s.data.Nights(ctx, f); err != nil {
 			return nil, err
 		}
 		return s.data.Stays(ctx, f)
-	}, func(stays []bookings.Stay) {
+	}, func(stays []nights.Stay) {
 		for i := range stays {
 			trim(&stays[i])
 		}
-		stays = slices.DeleteFunc(stays, func(st bookings.Stay) bool { return st.Paid.Nights()+st.Planned.Nights() == 0 })
-		grid := xwidget.NewTwoLineGrid([]xwidget.Column[bookings.Stay]{
+		stays = slices.DeleteFunc(stays, func(st nights.Stay) bool { return st.Paid.Nights()+st.Planned.Nights() == 0 })
+		grid := xwidget.NewTwoLineGrid([]xwidget.Column[nights.Stay]{
 			{Title: "Guest", Cell: s.guestCell},
-			{Title: "Room", Flex: 1.4, Cell: func(r bookings.Stay) xwidget.Cell { return xwidget.Cell{Text: r.Title, Secondary: r.Area} }},
-			{Title: "Provided", Width: 90, Right: true, Text: func(r bookings.Stay) string { return strconv.Itoa(r.SleptIn(r.Paid)) }},
-			{Title: "Planned", Width: 90, Right: true, Text: func(r bookings.Stay) string { return strconv.Itoa(r.Planned.Nights()) }},
-			{Title: "Rent", Width: 130, Right: true, Cell: func(r bookings.Stay) xwidget.Cell {
+			{Title: "Room", Flex: 1.4, Cell: func(r nights.Stay) xwidget.Cell { return xwidget.Cell{Text: r.Title, Secondary: r.Area} }},
+			{Title: "Provided", Width: 90, Right: true, Text: func(r nights.Stay) string { return strconv.Itoa(r.SleptIn(r.Paid)) }},
+			{Title: "Planned", Width: 90, Right: true, Text: func(r nights.Stay) string { return strconv.Itoa(r.Planned.Nights()) }},
+			{Title: "Rent", Width: 130, Right: true, Cell: func(r nights.Stay) xwidget.Cell {
 				return xwidget.Cell{Text: r.Rent().String(), Secondary: weekly(r, r.Week.Week())}
 			}},
 			{Title: "Saved", Width: 140, Right: true, Cell: savedCell},
 		}, xwidget.RowsOf(&stays))
 		summary := []string{sumOf(stays)}
-		if len(whole) > 0 && slices.ContainsFunc(stays, func(st bookings.Stay) bool { return st.Paid.Nights() > 0 }) {
+		if len(whole) > 0 && slices.ContainsFunc(stays, func(st nights.Stay) bool { return st.Paid.Nights() > 0 }) {
 			summary = append(summary, report.SavingNotes(whole[0], true)...)
 		}
 		closeSheet := s.desk.Sheet(title, xwidget.Wide(xwidget.Frame(xwidget.Edges{
@@ -80,14 +79,14 @@ func (s *screen) open(title string, f nights.NightsFilter, trim func(*bookings.S
 }
 
 // weekly leaves out a weekly figure that does not apply to the whole stay.
-func weekly(s bookings.Stay, figure string) string {
+func weekly(s nights.Stay, figure string) string {
 	if len(s.Earlier) > 0 {
 		return ""
 	}
 	return figure
 }
 
-func savedCell(s bookings.Stay) xwidget.Cell {
+func savedCell(s nights.Stay) xwidget.Cell {
 	switch {
 	case s.NotCapped && s.Saving() == 0:
 		return xwidget.Cell{Text: "Not capped"}
@@ -98,8 +97,8 @@ func savedCell(s bookings.Stay) xwidget.Cell {
 }
 
 // sumOf says what the stays add up to.
-func sumOf(stays []bookings.Stay) string {
-	var sum nights.NightsRow
+func sumOf(stays []nights.Stay) string {
+	var sum nights.Row
 	for i := range stays {
 		s := &stays[i]
 		sum.Nights, sum.Planned = sum.Nights+s.SleptIn(s.Paid), sum.Planned+s.Planned.Nights()
@@ -124,7 +123,7 @@ func sumOf(stays []bookings.Stay) string {
 }
 
 // guestCell shows who stayed, and when.
-func (s *screen) guestCell(st bookings.Stay) xwidget.Cell {
+func (s *screen) guestCell(st nights.Stay) xwidget.Cell {
 	when := cmp.Or(st.Occupied(), st.Paid)
 	if when.Nights() <= 0 {
 		when = st.Planned

@@ -10,9 +10,9 @@ import (
 
 // drawChart has a bar for each month of the period. It includes nights that are not recorded yet.
 func (s *screen) drawChart() {
-	unrecorded, months := s.got.caveats.ByMonth, map[core.Date]nights.NightsRow{}
+	unrecorded, months := s.got.caveats.ByMonth, map[core.Date]nights.Row{}
 	for first := range unrecorded {
-		months[first] = nights.NightsRow{}
+		months[first] = nights.Row{}
 	}
 	for _, m := range s.got.months {
 		months[m.Month] = m

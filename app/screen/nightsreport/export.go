@@ -143,7 +143,7 @@ func (s *screen) save(c exportChoice) {
 		name = s.helpReport(internal).FileName()
 	}
 	ledger, filter, by := s.ledger(internal), s.f, s.by
-	file := ui.File{Title: "Save the report", Name: name + "." + f.name, What: "The report"}
+	file := ui.FileToSave{Title: "Save the report", Name: name + "." + f.name, What: "The report"}
 	file.Save(s.desk, func(ctx context.Context, path string) error {
 		got, err := s.addUp(ctx, filter, by)
 		if err != nil {
@@ -155,7 +155,7 @@ func (s *screen) save(c exportChoice) {
 		}
 		ledger.Rows, ledger.Whole, ledger.Supply = got.rows, got.total, got.supply
 		ledger.Caveats, ledger.UnrecordedByMonth = got.caveats.Caveats, got.caveats.ByMonth
-		r, help := report.Nights(ledger), exportedHelp(report.Help{Scope: ledger, Counts: counts}, c.monthlyHelp)
+		r, help := report.Nights(ledger), exportedHelp(report.Help{Scope: ledger, HelpCounts: counts}, c.monthlyHelp)
 		if onlyHelp {
 			r = help.Report()
 			if f.name == "csv" && help.Scope.By == 0 {

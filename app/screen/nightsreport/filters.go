@@ -17,7 +17,7 @@ import (
 // grouping is one way to group the table.
 type grouping struct {
 	name  string
-	by    nights.NightsBy
+	by    nights.By
 	label string
 }
 
@@ -41,7 +41,7 @@ func groupingNamed(name string) grouping {
 }
 
 // groupingOf returns the grouping of a set with one member.
-func groupingOf(by nights.NightsBy) grouping {
+func groupingOf(by nights.By) grouping {
 	for _, w := range groupings {
 		if w.by == by {
 			return w
@@ -51,8 +51,8 @@ func groupingOf(by nights.NightsBy) grouping {
 }
 
 // filterOf reads a route's parameters. It ignores malformed values.
-func filterOf(r ui.Route) (nights.NightsFilter, nights.NightsBy) {
-	f := nights.NightsFilter{HostOrg: r.Get("host"), GuestOrg: r.Get("guest"), Follow: r.Get("follow") == "yes"}
+func filterOf(r ui.Route) (nights.Filter, nights.By) {
+	f := nights.Filter{HostOrg: r.Get("host"), GuestOrg: r.Get("guest"), Follow: r.Get("follow") == "yes"}
 	if d, err := core.ParseDate(r.Get("from")); err == nil {
 		f.From = d
 	}
@@ -85,10 +85,10 @@ func newFilters(s *screen) *filters {
 		f.to.SetValue((s.f.To - 1).Time())
 	}
 	var options []xwidget.Option
-	for _, p := range nights.On(s.today()) {
+	for _, p := range nights.PeriodsOn(s.today()) {
 		options = append(options, xwidget.Option{Value: p.Label, Label: p.Label})
 	}
-	f.periods = xwidget.NewSelect("Other dates", options, func(xwidget.Option) { f.period(nights.On(s.today())[f.periods.Selected].Days) })
+	f.periods = xwidget.NewSelect("Other dates", options, func(xwidget.Option) { f.period(nights.PeriodsOn(s.today())[f.periods.Selected].Days) })
 	f.showPeriod()
 	f.setOrgs(nil)
 	fields := []fyne.CanvasObject{
@@ -119,8 +119,8 @@ func (f *filters) provider() string {
 
 // showPeriod names the dates, if they have a name. In March, 2 names fit the same dates.
 func (f *filters) showPeriod() {
-	all := nights.On(f.s.today())
-	fits := func(p nights.Named) bool { return p.Days.From == f.s.f.From && p.Days.To == f.s.f.To }
+	all := nights.PeriodsOn(f.s.today())
+	fits := func(p nights.Period) bool { return p.Days.From == f.s.f.From && p.Days.To == f.s.f.To }
 	if chosen := f.periods.Selected; chosen < 0 || !fits(all[chosen]) {
 		f.periods.Selected = slices.IndexFunc(all, fits)
 		f.periods.Refresh()
@@ -139,7 +139,7 @@ func fillOrgs(choice *xwidget.Select, prefix string, orgs []members.OrgRow, chos
 		options = append(options, xwidget.Option{Value: chosen, Label: prefix + chosen})
 	}
 	for _, o := range orgs {
-		options = append(options, xwidget.Option{Value: o.Code, Label: prefix + assets.Short(o.NameText)})
+		options = append(options, xwidget.Option{Value: o.Code, Label: prefix + assets.ShortOrgName(o.NameText)})
 	}
 	choice.SetOptions(options)
 	choice.SetValue(chosen)

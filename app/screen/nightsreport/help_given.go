@@ -28,13 +28,13 @@ func (s *screen) tabs() fyne.CanvasObject {
 		func(show string) { s.desk.Go(s.route.Set("show", show)) })
 }
 
-func (s *screen) countHelp(ctx context.Context, f nights.NightsFilter, by nights.NightsBy) (nights.Counts, error) {
+func (s *screen) countHelp(ctx context.Context, f nights.Filter, by nights.By) (nights.HelpCounts, error) {
 	f.By = by
-	return nights.Read(ctx, s.data, f)
+	return nights.CountHelp(ctx, s.data, f)
 }
 
 func (s *screen) helpReport(internal bool) report.Help {
-	return report.Help{Scope: s.ledger(internal), Counts: s.help}
+	return report.Help{Scope: s.ledger(internal), HelpCounts: s.help}
 }
 
 // exportedHelp gives totals unless months were asked for, because nearly every month's figure would be a star.
@@ -44,7 +44,7 @@ func exportedHelp(h report.Help, monthly bool) report.Help {
 	}
 	h.Scope.By = 0
 	if len(h.Rows) > 0 {
-		h.Rows = []nights.Row{h.Whole}
+		h.Rows = []nights.HelpRow{h.Whole}
 	}
 	return h
 }
@@ -57,8 +57,8 @@ func keepMonthColumn(t *report.Table) {
 
 func (s *screen) loadHelp() {
 	f, by := s.f, s.by
-	count := func(ctx context.Context) (nights.Counts, error) { return s.countHelp(ctx, f, by) }
-	ui.Load(s.desk.Work(), &s.latest, count, func(counts nights.Counts, err error) {
+	count := func(ctx context.Context) (nights.HelpCounts, error) { return s.countHelp(ctx, f, by) }
+	ui.Load(s.desk.Work(), &s.latest, count, func(counts nights.HelpCounts, err error) {
 		if err != nil {
 			s.put(ui.Failure(err, s.load))
 			return
@@ -86,7 +86,7 @@ func (s *screen) helpFigures() fyne.CanvasObject {
 		return xwidget.VBox(look.PageGap, xwidget.NewInsetText(starsExplained), waiting, s.table.root)
 	}
 	var tiles []fyne.CanvasObject
-	for kind := range nights.Kinds {
+	for kind := range nights.HelpKinds {
 		f := s.help.Whole.Of[kind]
 		tiles = append(tiles, xwidget.NewStatTile(look.Info, kind.Label(), xwidget.FormatCount(f.Given), "for "+people(f.People), nil))
 	}

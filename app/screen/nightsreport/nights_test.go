@@ -8,8 +8,8 @@ import (
 	"fyne.io/fyne/v2"
 
 	"settle.example/settle/app/screen/nightsreport"
+	"settle.example/settle/app/screen/smallscheme"
 	"settle.example/settle/app/ui"
-	"settle.example/settle/app/ui/smallscheme"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
@@ -62,7 +62,7 @@ type unreadable struct {
 	err error
 }
 
-func (u *unreadable) Nights(ctx context.Context, f nights.NightsFilter) ([]nights.NightsRow, error) {
+func (u *unreadable) Nights(ctx context.Context, f nights.Filter) ([]nights.Row, error) {
 	if u.err != nil {
 		return nil, u.err
 	}

@@ -14,7 +14,6 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/arrivals/asplanned"
-	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/bookings/probable"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/members"
@@ -25,10 +24,10 @@ import (
 // Data is what the page reads.
 type Data interface {
 	asplanned.Source
-	nights.Source
+	nights.HelpSource
 	probable.NightsSource
-	Nights(ctx context.Context, f nights.NightsFilter) ([]nights.NightsRow, error)
-	Stays(ctx context.Context, f nights.NightsFilter) ([]bookings.Stay, error)
+	Nights(ctx context.Context, f nights.Filter) ([]nights.Row, error)
+	Stays(ctx context.Context, f nights.Filter) ([]nights.Stay, error)
 	Organisations(ctx context.Context) ([]members.OrgRow, error)
 }
 
@@ -36,10 +35,10 @@ type screen struct {
 	desk  ui.Desk
 	data  Data
 	route ui.Route
-	f     nights.NightsFilter
-	by    nights.NightsBy
+	f     nights.Filter
+	by    nights.By
 	got   figures
-	help  nights.Counts
+	help  nights.HelpCounts
 	orgs  members.OrgNames
 
 	latest, names, staysLoad ui.Latest
@@ -59,10 +58,10 @@ var (
 
 // figures is everything that the page shows for one choice of filters.
 type figures struct {
-	total   nights.NightsRow
-	months  []nights.NightsRow
-	rows    []nights.NightsRow
-	supply  []nights.NightsRow
+	total   nights.Row
+	months  []nights.Row
+	rows    []nights.Row
+	supply  []nights.Row
 	caveats probable.Nights
 	orgs    members.OrgNames // for the caveats and subtitle, which may be shown before the page has its own
 }
@@ -143,7 +142,7 @@ func (s *screen) load() {
 }
 
 // addUp loads the total, the months and the groups.
-func (s *screen) addUp(ctx context.Context, f nights.NightsFilter, by nights.NightsBy) (figures, error) {
+func (s *screen) addUp(ctx context.Context, f nights.Filter, by nights.By) (figures, error) {
 	var got figures
 	whole, err := s.data.Nights(ctx, f)
 	if err != nil {
@@ -206,7 +205,7 @@ func (s *screen) put(o fyne.CanvasObject, top ...fyne.CanvasObject) {
 		}
 		o = xwidget.VBox(look.PageGap, xwidget.NewBanner(xwidget.BannerWarning, "", words, actions...), o)
 	}
-	warn(s.got.caveats.Assumed(s.exact()), "Record departures", func() { forms.PlannedformOpen(s.desk, s.data, asplanned.Departure) })
+	warn(s.got.caveats.Assumed(s.exact()), "Record departures", func() { forms.OpenAsPlanned(s.desk, s.data, asplanned.Departure) })
 	warn(s.uncounted(), "Record arrivals", func() { forms.OpenUncounted(s.desk, s.data, s.f) })
 	s.body.Objects = []fyne.CanvasObject{xwidget.VBox(look.PageGap, append(top, o)...)}
 	s.body.Refresh()
@@ -269,7 +268,7 @@ func (s *screen) Help() []ui.HelpSection {
 		{Heading: "Organisations that have merged or closed", Body: "Under “More filters”, select “Combine merged organisations” to count a " +
 			"closed organisation’s nights under the organisation that replaced it. This lets you compare figures over time."},
 	}
-	return ui.For(s.desk, everyone, []ui.HelpSection{
+	return ui.HelpFor(s.desk, everyone, []ui.HelpSection{
 		{Heading: "Viewing the stays that make up a total", Body: "Select a total or a row in the table to see the stays it " +
 			"includes. Then select a stay to open its booking. Only recruitment leads and coordinators can do this."},
 	})

@@ -59,13 +59,13 @@ func (t *table) build() {
 		t.hold.Objects = []fyne.CanvasObject{reportGrid(report.Nights(t.s.ledger(false)).Sections[0].Table).Tall(2, tableRows)}
 		return
 	}
-	t.grid = xwidget.NewGrid([]xwidget.Column[nights.NightsRow]{
+	t.grid = xwidget.NewGrid([]xwidget.Column[nights.Row]{
 		{Title: groupingOf(t.s.by).label, Flex: 2, Bold: true, Text: t.s.keyOf},
-		{Title: "Provided", Width: 100, Right: true, Text: func(r nights.NightsRow) string { return xwidget.FormatCount(r.Nights) }},
-		{Title: "Planned", Width: 100, Right: true, Text: func(r nights.NightsRow) string { return xwidget.FormatCount(r.Planned) }},
-		{Title: "People", Width: 90, Right: true, HideBelow: 700, Text: func(r nights.NightsRow) string { return xwidget.FormatCount(r.People) }},
-		{Title: "Rent agreed", Width: 130, Right: true, HideBelow: 620, Text: func(r nights.NightsRow) string { return r.Rent.String() }},
-		{Title: "Saved", Width: 130, Right: true, Text: func(r nights.NightsRow) string { return saved(r.Saving, r.SavingUnknown()) }},
+		{Title: "Provided", Width: 100, Right: true, Text: func(r nights.Row) string { return xwidget.FormatCount(r.Nights) }},
+		{Title: "Planned", Width: 100, Right: true, Text: func(r nights.Row) string { return xwidget.FormatCount(r.Planned) }},
+		{Title: "People", Width: 90, Right: true, HideBelow: 700, Text: func(r nights.Row) string { return xwidget.FormatCount(r.People) }},
+		{Title: "Rent agreed", Width: 130, Right: true, HideBelow: 620, Text: func(r nights.Row) string { return r.Rent.String() }},
+		{Title: "Saved", Width: 130, Right: true, Text: func(r nights.Row) string { return saved(r.Saving, r.SavingUnknown()) }},
 	}, xwidget.RowsOf(&t.s.got.rows))
 	t.grid.OnActivated = func(i int) {
 		if i < len(t.s.got.rows) {
@@ -81,7 +81,7 @@ func (t *table) reload() {
 }
 
 // keyOf names a group.
-func (s *screen) keyOf(r nights.NightsRow) string {
+func (s *screen) keyOf(r nights.Row) string {
 	switch s.by {
 	case nights.ByHostOrg:
 		return s.orgs.Name(r.HostOrg)

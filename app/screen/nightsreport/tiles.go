@@ -7,7 +7,6 @@ import (
 
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/nights"
 	"settle.example/settle/marketplace/report"
@@ -21,10 +20,10 @@ type tiles struct {
 
 func newTiles(s *screen) *tiles {
 	slept := func() {
-		s.open("Nights provided", s.f, func(st *bookings.Stay) { st.Planned = core.Range{} })
+		s.open("Nights provided", s.f, func(st *nights.Stay) { st.Planned = core.Range{} })
 	}
 	planned := func() {
-		s.open("Nights planned", s.f, func(st *bookings.Stay) { st.Paid = core.Range{} })
+		s.open("Nights planned", s.f, func(st *nights.Stay) { st.Paid = core.Range{} })
 	}
 	t := &tiles{
 		slept:   xwidget.NewStatTile(look.Info, "Nights provided", "–", "", slept),
@@ -36,7 +35,7 @@ func newTiles(s *screen) *tiles {
 	return t
 }
 
-func (t *tiles) set(whole nights.NightsRow, unrecorded int) {
+func (t *tiles) set(whole nights.Row, unrecorded int) {
 	t.slept.Set(look.Info, xwidget.FormatCount(whole.Nights), cmp.Or(report.NotRecordedYet(unrecorded), "for "+people(whole.People)))
 	t.planned.Set(look.Purple, xwidget.FormatCount(whole.Planned), "agreed for future dates")
 	t.rent.Set(look.Neutral, whole.Rent.String(), "for guests’ stays so far")

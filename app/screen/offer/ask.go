@@ -57,7 +57,7 @@ func (s *screen) ask() {
 		f.Org = s.desk.Me().Org
 	}
 	read := func(ctx context.Context) ([]guests.ArrivalRow, error) { return s.data.Arrivals(ctx, f) }
-	ui.DeskworkLoad(s.desk, &s.coming, read, s.askAmong)
+	ui.LoadOrFail(s.desk, &s.coming, read, s.askAmong)
 }
 
 func (s *screen) askAmong(rows []guests.ArrivalRow) {

@@ -24,7 +24,7 @@ type form struct {
 	s       *screen
 	was     *volunteers.OfferDetail // nil for a new one
 	touched bool
-	inputs  parts.Inputs     // of an offer that is being changed
+	inputs  parts.FormInputs // of an offer that is being changed
 	saving  bool             // so that a second press does not make the offer twice
 	picked  []core.OfferKind // in the order of choices
 
@@ -180,7 +180,7 @@ func (f *form) fill() {
 		f.places.SetText(strings.Join(o.Outcodes, ", "))
 		f.airports.show(parts.RefillList(&f.inputs, o.Airports, func() []string { return f.airports.ticks.Values() }))
 		for i, c := range f.days {
-			c.SetChecked(parts.Value(&f.inputs, o.Days&(1<<i) != 0, func() bool { return c.Checked }))
+			c.SetChecked(parts.RefillValue(&f.inputs, o.Days&(1<<i) != 0, func() bool { return c.Checked }))
 		}
 		f.capacity.SetValue(o.Capacity)
 		f.seats.SetValue(o.Capacity)

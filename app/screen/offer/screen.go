@@ -95,7 +95,7 @@ func (s *screen) Resumed() {
 		}
 		s.edit(&g.offer)
 		s.form.touch()
-		s.desk.Toast(parts.Notice, nil)
+		s.desk.Toast(parts.RefillNotice, nil)
 	})
 }
 
@@ -125,7 +125,7 @@ func (s *screen) read(ctx context.Context) (pageData, error) {
 	if g.offer, err = s.data.OfferDetail(ctx, s.route.ID); err != nil {
 		return g, err
 	}
-	if g.warnings, err = standing.WarningsRead(ctx, s.data, caution.OfVolunteer(g.offer.Facts.Volunteer)); err != nil {
+	if g.warnings, err = standing.ReadWarnings(ctx, s.data, caution.OfVolunteer(g.offer.Facts.Volunteer)); err != nil {
 		return g, err
 	}
 	if id := s.route.GetID("arrival"); !id.IsZero() {
@@ -149,9 +149,9 @@ func (s *screen) show() {
 	header := xwidget.NewPageHeader(d.Title, s.subtitle(d), s.actions(d)...)
 	parts := []fyne.CanvasObject{}
 	if d.Clearance.Warning() != "" && !s.isMine(d) {
-		parts = append(parts, forms.Warning(d.Clearance))
+		parts = append(parts, forms.ClearanceWarning(d.Clearance))
 	}
-	parts = append(parts, standing.Banners(s.desk, s.warnings, d.Offer)...)
+	parts = append(parts, standing.WarningBanners(s.desk, s.warnings, d.Offer)...)
 	if words := s.stateNotice(d); words != "" {
 		parts = append(parts, xwidget.NewBanner(xwidget.BannerInfo, "", words))
 	}
@@ -270,7 +270,7 @@ func (s *screen) Help() []ui.HelpSection {
 		{Heading: "If something is wrong", Body: "To report a problem with a request, select “View details”."},
 		{Heading: "Information you must not include", Body: "Do not write about anyone’s health, faith or immigration status. " + directoryNote},
 	}
-	return ui.For(s.desk, everyone, []ui.HelpSection{
+	return ui.HelpFor(s.desk, everyone, []ui.HelpSection{
 		{Heading: "Volunteers who do not use Settle", Body: "A recruitment lead can add an offer on behalf of someone in " +
 			"their organisation. Select “Act on their behalf” to answer the volunteer’s requests or record when they have " +
 			"been in touch with someone. You can also set how many people they can help."},

@@ -123,7 +123,7 @@ func (f *form) showSaved(r command.Receipt) {
 		return
 	}
 	if len(r.Began) == 0 || len(f.picked) > 1 {
-		_, to := cards.Back(s.desk.Me(), "", ui.To(ui.PageWelcome).Set("view", "mine"))
+		_, to := cards.BackToOwnPage(s.desk.Me(), "", ui.To(ui.PageWelcome).Set("view", "mine"))
 		if !f.volunteer.chosen.IsZero() {
 			to = to.Set("volunteer", f.volunteer.chosen.String())
 		}

@@ -76,7 +76,7 @@ func (c *volunteerChoice) load(desk ui.Desk, data Data, loaded func()) {
 	read := func(ctx context.Context) ([]query.MemberRow, error) {
 		return membersToOfferFor(ctx, data, chosen)
 	}
-	ui.DeskworkLoad(desk, &c.latest, read, func(members []query.MemberRow) {
+	ui.LoadOrFail(desk, &c.latest, read, func(members []query.MemberRow) {
 		options := []xwidget.Option{{Label: "Me"}, {Value: newVolunteer, Label: "A new volunteer"}}
 		for _, m := range members {
 			options = append(options, xwidget.Option{Value: m.Person.ID.String(), Label: m.Name, Note: desk.Reference().OrganisationName(m.Person.Org)})

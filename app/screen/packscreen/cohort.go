@@ -283,7 +283,7 @@ func (s *cohortScreen) save() {
 		return c.Members, nil
 	}
 	var saved []pack.Saved
-	ui.Emails(s.desk, packsTopic, writePacks(s.desk, read, &saved), func(o ui.Outbox) {
+	ui.SaveEmails(s.desk, packsTopic, writePacks(s.desk, read, &saved), func(o ui.Outbox) {
 		s.outbox, s.saved = o, saved
 		s.show()
 	})

@@ -20,7 +20,7 @@ func (s *screen) missingCard() fyne.CanvasObject {
 	rows := xwidget.VBox(look.Space4)
 	for _, m := range s.pack.Missing() {
 		row := warningLine(m.Text)
-		if fix := forms.For(s.pack, m.Code, s.desk.Me()); fix.Label != "" {
+		if fix := forms.PackFixFor(s.pack, m.Code, s.desk.Me()); fix.Label != "" {
 			row.Add(xwidget.NewLink(fix.Label, func() { s.desk.Go(fix.To) }))
 		}
 		rows.Add(row)

@@ -4,12 +4,12 @@ import (
 	"testing"
 
 	"settle.example/settle/app/screen/packscreen"
+	"settle.example/settle/app/screen/smallscheme"
 	"settle.example/settle/app/ui"
-	"settle.example/settle/app/ui/smallscheme"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/arrivals"
-	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/pack"
 )
 
 func TestOnlyATrustThatPromisesIsAskedToSpeakOfVisas(t *testing.T) {
@@ -26,7 +26,7 @@ func TestOnlyATrustThatPromisesIsAskedToSpeakOfVisas(t *testing.T) {
 		{s.Founder.Org, promise, plain + ", and explain your trust’s promise about their visa"},
 		{s.Founder.Org, "", plain},
 	} {
-		s.Do(s.Founder, command.SetWords{Org: c.org, Topic: arrivals.TopicVisa, Text: c.text})
+		s.Do(s.Founder, pack.SetWords{Org: c.org, Topic: arrivals.TopicVisa, Text: c.text})
 		j, err := s.Founder.Journey(t.Context(), anju)
 		expect.NoError(t, err)
 		expect.Equal(t, j.Step("guardian_met").Title, c.title)

@@ -212,12 +212,12 @@ func (s *screen) save() {
 		s.show()
 	}
 	if hasEmail(&p) {
-		ui.Emails(s.desk, p.Arrival.Arrival.String(), write, show)
+		ui.SaveEmails(s.desk, p.Arrival.Arrival.String(), write, show)
 		return
 	}
 	s.desk.Save("Save in a new folder", p.FileName()+s.desk.Now().In(core.London).Format("-1504"), func(folder string) {
 		run := func(ctx context.Context, progress func(int, int)) error { return write(ctx, folder, progress) }
-		ui.Long(s.desk, "Saving the pack", run, func() { show(ui.Outbox{Folder: folder}) })
+		ui.RunLong(s.desk, "Saving the pack", run, func() { show(ui.Outbox{Folder: folder}) })
 	})
 }
 

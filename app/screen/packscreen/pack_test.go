@@ -5,8 +5,8 @@ import (
 	"testing"
 
 	"settle.example/settle/app/screen/packscreen"
+	"settle.example/settle/app/screen/smallscheme"
 	"settle.example/settle/app/ui"
-	"settle.example/settle/app/ui/smallscheme"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
@@ -17,7 +17,7 @@ import (
 func TestOnePressWritesThePageAndTheCalendar(t *testing.T) {
 	s := smallscheme.New(t)
 	kofi := arrive(s, "RA2", kofiAnsah)
-	s.Do(s.Founder, command.SetWords{Org: "RA2", Topic: "welcome", Language: "ta", Text: "வணக்கம்"})
+	s.Do(s.Founder, pack.SetWords{Org: "RA2", Topic: "welcome", Language: "ta", Text: "வணக்கம்"})
 	s.Do(s.Founder, readPack(s, kofi).MarkSent())
 	s.ChangeGuest(kofi, landLater)
 	d := s.Desk(s.Founder)
@@ -58,7 +58,7 @@ func TestACoordinatorWritesForTheWholeSystem(t *testing.T) {
 
 func TestPackTextHasTheSafetyContactsAndMarksOneWithoutANumber(t *testing.T) {
 	s := smallscheme.New(t)
-	s.Do(s.Founder, command.SetWords{Topic: "out_of_hours", Text: "Ask for bleep 1234."})
+	s.Do(s.Founder, pack.SetWords{Topic: "out_of_hours", Text: "Ask for bleep 1234."})
 	uitest.Wants(t, openWords(s, command.English).Page(), "Out-of-hours number", "No phone number", "Packs will not use this text", "Safeguarding contact")
 }
 

@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"settle.example/settle/app/screen/packscreen"
+	"settle.example/settle/app/screen/smallscheme"
 	"settle.example/settle/app/ui"
-	"settle.example/settle/app/ui/smallscheme"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/arrivals"

@@ -149,7 +149,7 @@ func (s *wordsScreen) edit(t pack.Topic) {
 		Title: t.Heading, Verb: "Save text", Cancel: "Cancel", Content: []fyne.CanvasObject{content},
 		Run: func(done func(command.Receipt), failed func(error)) {
 			saved := cmp.Or(t.Warning(strings.TrimSpace(area.Text())), "Saved. Settle will use this text from now on.")
-			s.desk.Try(command.SetWords{Org: s.org, Topic: t.Key, Language: s.language, Text: area.Text()}, saved, done, failed)
+			s.desk.Try(pack.SetWords{Org: s.org, Topic: t.Key, Language: s.language, Text: area.Text()}, saved, done, failed)
 		},
 	}.Show(s.desk)
 }

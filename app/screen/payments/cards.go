@@ -7,7 +7,7 @@ import (
 
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
-	"settle.example/settle/app/ui/standing"
+	"settle.example/settle/app/ui/forms"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/payment"
@@ -55,7 +55,7 @@ func (s *screen) choices() fyne.CanvasObject {
 	}
 	usual := button("Who usually pays", func() { s.desk.Go(s.route.Set("show", "default")) })
 	if len(payment.Defaults(s.got.facts)) == 0 {
-		usual = button("Set who usually pays", func() { standing.EditPaymentDefault(s.desk, s.got.facts) })
+		usual = button("Set who usually pays", func() { forms.EditPaymentDefault(s.desk, s.got.facts) })
 	}
 	bar := xwidget.NewFilterBar(field(190, "Month", "month", chosen, months), trust, usual)
 	bar.Always = 2
@@ -72,7 +72,7 @@ func (s *screen) defaultCard() fyne.CanvasObject {
 		lines.Add(xwidget.NewText(xwidget.Body, "You have not recorded who usually pays the rent. "+
 			"Once you do, arrival packs and agreements will show who pays."))
 	}
-	return xwidget.NewTitledCard("Who usually pays", lines, button(label, func() { standing.EditPaymentDefault(s.desk, s.got.facts) }))
+	return xwidget.NewTitledCard("Who usually pays", lines, button(label, func() { forms.EditPaymentDefault(s.desk, s.got.facts) }))
 }
 
 func button(label string, pressed func()) fyne.CanvasObject {

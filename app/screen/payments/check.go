@@ -40,7 +40,7 @@ func (s *screen) readQuestions(then func(questions)) {
 		q.unrecorded, err = asplanned.CheckRent(ctx, s.data, q.month.Additions)
 		return q, err
 	}
-	ui.DeskworkLoad(s.desk, &s.checking, read, then)
+	ui.LoadOrFail(s.desk, &s.checking, read, then)
 }
 
 // stayCheck is the list of stays that an export asks about, with its total.
@@ -186,7 +186,7 @@ func (c *stayCheck) addAbsent(stay asplanned.Absent) {
 func (c *stayCheck) follow(way command.Way) {
 	switch command := way.Do.(type) {
 	case arrivals.TickStep:
-		forms.CallformOpen(c.desk, c.data, command.Arrival, command.Step)
+		forms.OpenGuestCall(c.desk, c.data, command.Arrival, command.Step)
 		return
 	case bookings.CorrectBooking, payment.ViewBooking: // these open the booking's page
 		c.dismiss()

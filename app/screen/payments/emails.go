@@ -37,7 +37,7 @@ func (s *screen) offerEmails(m *payment.Month, exported *listFile) {
 		}
 		return all, err
 	}
-	ui.DeskworkLoad(s.desk, &s.drafting, read, func(all []thanks.RentEmail) {
+	ui.LoadOrFail(s.desk, &s.drafting, read, func(all []thanks.RentEmail) {
 		month, count := m.Days.From.Time().Format("January"), len(thanks.Drafts(all))
 		about := "Each host gets their nights and rent for " + month + ", and can tell you if these are wrong."
 		verbs := []ui.Verb{
@@ -77,7 +77,7 @@ func emailRow(e *thanks.RentEmail) fyne.CanvasObject {
 
 // emailHosts drafts them again, in case a stop or a departure has been shared while the dialog was open.
 func (s *screen) emailHosts(m *payment.Month, read func(context.Context) ([]thanks.RentEmail, error)) {
-	ui.Emails(s.desk, fileName(m)+"-hosts", func(ctx context.Context, folder string, _ func(int, int)) error {
+	ui.SaveEmails(s.desk, fileName(m)+"-hosts", func(ctx context.Context, folder string, _ func(int, int)) error {
 		emails, err := read(ctx)
 		if err != nil {
 			return err
@@ -86,6 +86,6 @@ func (s *screen) emailHosts(m *payment.Month, read func(context.Context) ([]than
 		if err := s.desk.RecordExport(ctx, accesslog.Of(accesslog.DraftEmails, len(all))); err != nil {
 			return err
 		}
-		return savefile.Save(ctx, folder, all)
+		return savefile.WriteDrafts(ctx, folder, all)
 	}, func(saved ui.Outbox) { ui.Saved(s.desk, saved.Advice(), saved.Folder) })
 }

@@ -96,7 +96,7 @@ func (s *screen) save(m *payment.Month, record command.Command, name, choice str
 		format = "csv"
 	}
 	write := m.ClerksWriter(format, choice == byStay, s.desk.Me().System, s.desk.Now())
-	file := ui.File{Title: "Save the list of rent owed", Name: name + "." + format, What: "The list"}
+	file := ui.FileToSave{Title: "Save the list of rent owed", Name: name + "." + format, What: "The list"}
 	if !isCopy && len(m.List.Rows) > 0 {
 		file.Then = func() { s.offerEmails(m, &listFile{file.Name, write}) }
 	}

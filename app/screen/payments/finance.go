@@ -45,7 +45,7 @@ func (s *screen) financeRow(m *payment.Month, file *listFile) fyne.CanvasObject 
 	}
 	row := xwidget.VBox(look.Space8)
 	email := ui.CompactButton(xwidget.Secondary, "Email finance", func() {
-		ui.Emails(s.desk, fileName(m)+"-finance", s.withList(draft, m, *file), func(saved ui.Outbox) {
+		ui.SaveEmails(s.desk, fileName(m)+"-finance", s.withList(draft, m, *file), func(saved ui.Outbox) {
 			row.Objects = append(row.Objects[:1], saved.Banner(s.desk, "Add your finance team’s address."))
 			row.Refresh()
 		})
@@ -60,7 +60,7 @@ func (s *screen) withList(draft notice.Draft, m *payment.Month, file listFile) u
 		if err := cmp.Or(file.write(&list), s.desk.RecordExport(ctx, accesslog.Of(accesslog.RentOwed, m.People()))); err != nil {
 			return err
 		}
-		attached := email.File{Name: file.name, MediaType: "application/octet-stream", Content: list.Bytes()}
-		return savefile.Save(ctx, folder, []notice.Draft{draft}, savefile.Attach(draft, attached))
+		attached := email.Attachment{Name: file.name, MediaType: "application/octet-stream", Content: list.Bytes()}
+		return savefile.WriteDrafts(ctx, folder, []notice.Draft{draft}, savefile.Attach(draft, attached))
 	}
 }

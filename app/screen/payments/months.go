@@ -16,15 +16,15 @@ import (
 	"settle.example/settle/marketplace/payment"
 )
 
-var monthColumns = []xwidget.Column[payment.RentpaidMonth]{
-	{Title: "Month", Flex: 2, Bold: true, Text: payment.RentpaidMonth.Name},
-	{Title: "Status", Width: 130, Cell: func(m payment.RentpaidMonth) xwidget.Cell { return xwidget.TagCell(standing.Tag(m.State)) }},
-	{Title: "Details", Flex: 4, HideBelow: 800, Text: payment.RentpaidMonth.Status},
-	{Title: "Not sent", Width: 110, Right: true, Bold: true, Text: func(m payment.RentpaidMonth) string { return unlessZero(m.NotSent) }},
-	{Title: "Sent, not paid", Width: 130, Right: true, HideBelow: 500, Text: func(m payment.RentpaidMonth) string {
+var monthColumns = []xwidget.Column[payment.MonthProgress]{
+	{Title: "Month", Flex: 2, Bold: true, Text: payment.MonthProgress.Name},
+	{Title: "Status", Width: 130, Cell: func(m payment.MonthProgress) xwidget.Cell { return xwidget.TagCell(standing.Tag(m.State)) }},
+	{Title: "Details", Flex: 4, HideBelow: 800, Text: payment.MonthProgress.Status},
+	{Title: "Not sent", Width: 110, Right: true, Bold: true, Text: func(m payment.MonthProgress) string { return unlessZero(m.NotSent) }},
+	{Title: "Sent, not paid", Width: 130, Right: true, HideBelow: 500, Text: func(m payment.MonthProgress) string {
 		return unlessZero(m.Balances.Total().ToPay)
 	}},
-	{Title: "Paid", Width: 110, Right: true, HideBelow: 620, Text: func(m payment.RentpaidMonth) string { return unlessZero(m.Paid) }},
+	{Title: "Paid", Width: 110, Right: true, HideBelow: 620, Text: func(m payment.MonthProgress) string { return unlessZero(m.Paid) }},
 }
 
 func unlessZero(amount core.Pence) string {
@@ -46,9 +46,9 @@ func (s *screen) hasEndedMonth() bool {
 // showMonths lists the months that need something, oldest first, and then the paid ones, newest first.
 func (s *screen) showMonths() (actions []fyne.CanvasObject) {
 	all := s.got.month.Months
-	paid := all.Where(func(m payment.RentpaidMonth) bool { return m.State == payment.Paid })
+	paid := all.Where(func(m payment.MonthProgress) bool { return m.State == payment.Paid })
 	slices.Reverse(paid)
-	s.months = append(all.Where(func(m payment.RentpaidMonth) bool { return m.State != payment.Paid }), paid...)
+	s.months = append(all.Where(func(m payment.MonthProgress) bool { return m.State != payment.Paid }), paid...)
 	s.above.Objects, s.body.Objects = []fyne.CanvasObject{s.choices()}, []fyne.CanvasObject{s.monthCard}
 	s.warnOfUncheckedMonths()
 	if unpaid := all.Unpaid(); unpaid > 0 && unpaid != all.Due().NotSent() { // or the heading gives it
@@ -72,7 +72,7 @@ func (s *screen) showMonths() (actions []fyne.CanvasObject) {
 	return actions
 }
 
-func (s *screen) openMonth(m payment.RentpaidMonth) {
+func (s *screen) openMonth(m payment.MonthProgress) {
 	s.desk.Go(s.route.Set("month", m.First.Time().Format(monthLayout)))
 }
 
@@ -87,6 +87,6 @@ func (s *screen) warnOfUncheckedMonths() {
 		export := payment.CheckAndExport{Org: m.Org, Month: next}
 		actions = append(actions, ui.WayButton(s.desk, command.Way{Label: "Check and export " + next.Time().Format("January"), Do: export}))
 	}
-	actions = append(actions, xwidget.NewButton(xwidget.Secondary, "Record arrivals", func() { forms.PlannedformOpen(s.desk, s.data, asplanned.Arrival) }))
+	actions = append(actions, xwidget.NewButton(xwidget.Secondary, "Record arrivals", func() { forms.OpenAsPlanned(s.desk, s.data, asplanned.Arrival) }))
 	s.above.Add(xwidget.NewBanner(xwidget.BannerWarning, "", words, actions...))
 }

@@ -33,7 +33,7 @@ func (s *screen) monthActions() (actions []fyne.CanvasObject) {
 	if statements, _ := m.Statements(); len(statements) > 0 { // a month that has not been exported has none
 		offer(false, "Rent emails", func() { s.offerEmails(m, nil) })
 	}
-	actions = append(actions, standing.OfRent(s.desk, s.data, hosts)...)
+	actions = append(actions, standing.ThankPaidHostsButtons(s.desk, s.data, hosts)...)
 	sum := hosts.Total()
 	allSent := len(hosts) > 0 && progress.IsAsListed()
 	if slices.ContainsFunc(hosts, func(b payment.Balance) bool { return len(b.Payments) > 0 }) {
@@ -59,7 +59,7 @@ func (s *screen) monthActions() (actions []fyne.CanvasObject) {
 }
 
 // changeCanWait reports whether a paid month only has a difference, which the next list will include.
-func changeCanWait(m payment.RentpaidMonth) bool {
+func changeCanWait(m payment.MonthProgress) bool {
 	if slices.ContainsFunc(m.Balances, func(b payment.Balance) bool { return b.Lowered > 0 }) {
 		return false
 	}
@@ -72,13 +72,13 @@ type answers struct {
 	commands map[string]func(on core.Date) command.Command
 }
 
-func (a *answers) add(label string, theCommand func(on core.Date) command.Command) {
+func (a *answers) add(label string, commandFor func(on core.Date) command.Command) {
 	if a.commands == nil {
 		a.commands = map[string]func(core.Date) command.Command{}
 	}
 	value := strconv.Itoa(len(a.options))
 	a.options = append(a.options, xwidget.Option{Value: value, Label: label})
-	a.commands[value] = theCommand
+	a.commands[value] = commandFor
 }
 
 // nameOf adds the reference if 2 hosts have the same name.
@@ -95,7 +95,7 @@ func (s *screen) askUnpaid(hosts payment.Balances) {
 	for _, host := range hosts {
 		for _, paid := range host.Payments {
 			only := host
-			only.Payments = payment.RentpaidAmounts{paid}
+			only.Payments = payment.Amounts{paid}
 			label := nameOf(host, hosts) + ": " + max(paid.Pence, -paid.Pence).String() + " " + paid.Status()
 			whose.add(label, func(on core.Date) command.Command { return m.MarkPayee(only, on) })
 		}

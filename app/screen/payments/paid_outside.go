@@ -20,7 +20,7 @@ func (s *screen) askPaidOutside() {
 		return
 	}
 	months := m.Months.NeverSent()
-	ui.DeskworkLoad(s.desk, &s.checking, func(ctx context.Context) (*payment.Month, error) {
+	ui.LoadOrFail(s.desk, &s.checking, func(ctx context.Context) (*payment.Month, error) {
 		return payment.ReadMonth(ctx, s.data, m.Org, months[len(months)-1].First, today)
 	}, s.askWhatWasPaid)
 }

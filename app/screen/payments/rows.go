@@ -96,7 +96,7 @@ func withRecovery(details xwidget.Cell, s payment.Sums) xwidget.Cell {
 	return details
 }
 
-func describe(s payment.RentpaidStay, l payment.Line, period string) xwidget.Cell {
+func describe(s payment.StayBalance, l payment.Line, period string) xwidget.Cell {
 	stayed, ahead := fmt.Sprintf("%s for %s", s.Owed, plural.Of(s.Nights, "night")), l.Booked.String()+" for future nights"
 	switch {
 	case l.Disputed:

@@ -28,7 +28,7 @@ import (
 type Data interface {
 	accesslog.Recorder
 	asplanned.Source
-	forms.Source
+	forms.CallSource
 	payment.MonthSource
 	thanks.RentSource
 	savefile.Locker
@@ -56,7 +56,7 @@ type screen struct {
 	recheck  func()    // brings that dialog up to date; nil if it has not been opened
 
 	rows   []row
-	months []payment.RentpaidMonth
+	months []payment.MonthProgress
 
 	header                *xwidget.PageHeader
 	grid, monthGrid       *xwidget.Grid

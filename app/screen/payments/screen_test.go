@@ -5,9 +5,9 @@ import (
 	"testing"
 	"time"
 
+	"settle.example/settle/app/screen/smallscheme"
 	"settle.example/settle/app/ui"
-	"settle.example/settle/app/ui/smallscheme"
-	"settle.example/settle/app/ui/standing"
+	"settle.example/settle/app/ui/forms"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
@@ -59,7 +59,7 @@ func TestADepositThatCannotBeReadIsNotSaved(t *testing.T) {
 		return stay
 	}
 	d := s.Desk(s.Founder)
-	standing.EditWhoPays(d, whoPays())
+	forms.EditWhoPays(d, whoPays())
 	deposit := uitest.All[*xwidget.MoneyField](d.LastDialog().Content)[0]
 	deposit.SetText("some")
 	d.LastDialog().Verbs[1].Do()
@@ -111,7 +111,7 @@ func TestAPaidMonthOnlyAsksForItsDifference(t *testing.T) {
 	d, _ := s.open(january)
 	uitest.Wants(t, d.Page(), "To pay: £42.86. Already paid: £100.00.", "next month’s list")
 	uitest.Press(t, d, "Export the change now")
-	uitest.Wants(t, d.LastDialog().Content, "To pay: £42.86.", computer.Behind)
+	uitest.Wants(t, d.LastDialog().Content, "To pay: £42.86.", computer.BehindWarning)
 	uitest.Press(t, d, "Mark as not paid")
 	uitest.Answer(t, d, "Mark as not paid")
 	expect.Len(t, d.Done, 0, "no payment is chosen by default")

@@ -184,7 +184,7 @@ func (t *accessLog) export() {
 func (t *accessLog) save(log accesslog.Log, format string) {
 	desk := t.s.desk
 	write := log.Writer(format, report.SystemOf(desk.Me()), desk.Now())
-	file := ui.File{Title: "Save the access log", Name: "access-log-" + t.s.today().String() + "." + format, What: "The access log"}
+	file := ui.FileToSave{Title: "Save the access log", Name: "access-log-" + t.s.today().String() + "." + format, What: "The access log"}
 	file.Save(desk, func(ctx context.Context, path string) error {
 		return ui.WriteExport(ctx, desk, log.Export(), path, file.What, write)
 	})

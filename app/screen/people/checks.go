@@ -39,7 +39,7 @@ func checksIn(g *xwidget.CheckGroup) safety.Checks {
 // recordChecks asks which checks were made, and when. done may be nil.
 func (s *screen) recordChecks(people []safety.Approval, done func()) {
 	if len(people) == 1 && people[0].Host {
-		s.withStanding(people[0].Person, func(p peopleStanding) { s.askChecks(people, p.homes, done) })
+		s.withStanding(people[0].Person, func(p memberStanding) { s.askChecks(people, p.homes, done) })
 	} else if len(people) > 0 {
 		s.askChecks(people, nil, done)
 	}
@@ -140,7 +140,7 @@ func homeChoice(question string, homes []safety.Home, checks *xwidget.CheckGroup
 }
 
 // removeChecks withdraws checks that were recorded by mistake.
-func (s *screen) removeChecks(p peopleStanding) {
+func (s *screen) removeChecks(p memberStanding) {
 	var made safety.Checks
 	for _, c := range p.approval.Made {
 		made |= c.Check

@@ -41,7 +41,7 @@ func (s *screen) chooseReported() {
 		org = s.desk.Me().Org
 	}
 	read := func(ctx context.Context) (reportable, error) { return s.readReportable(ctx, org) }
-	ui.DeskworkLoad(s.desk, &s.opening, read, func(r reportable) {
+	ui.LoadOrFail(s.desk, &s.opening, read, func(r reportable) {
 		options, isStay, hasStay := s.otherMembers(), map[core.ID]bool{}, map[core.ID]bool{}
 		for _, b := range r.stays {
 			isStay[b.Booking], hasStay[b.Arrival] = true, true
@@ -67,7 +67,7 @@ func (s *screen) chooseReported() {
 func (s *screen) chooseStopped() {
 	s.choosePerson("Stop placements", "Which host or volunteer?", "To stop placements in a room that has no private "+
 		"host, open the room’s page.",
-		s.otherMembers(), func(id core.ID, name string) { forms.Stop(s.desk, id, name, nil) })
+		s.otherMembers(), func(id core.ID, name string) { forms.StopPlacements(s.desk, id, name, nil) })
 }
 
 // choosePerson asks for one of many people, and closes before it calls then.

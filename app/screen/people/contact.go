@@ -16,7 +16,7 @@ import (
 	"settle.example/settle/marketplace/query"
 )
 
-func (m *theMembers) contactCell(r query.MemberRow) xwidget.Cell {
+func (m *memberList) contactCell(r query.MemberRow) xwidget.Cell {
 	d := m.s.all.contacts[r.Person.ID]
 	if d.Email == "" {
 		return xwidget.Cell{Text: d.Phone}
@@ -26,7 +26,7 @@ func (m *theMembers) contactCell(r query.MemberRow) xwidget.Cell {
 
 // contact shows how to reach a member, and what their lead can do for them. A registrar can only correct their name. It is
 // nil for anyone else.
-func (m *theMembers) contact(r query.MemberRow, sheet *drawer) fyne.CanvasObject {
+func (m *memberList) contact(r query.MemberRow, sheet *drawer) fyne.CanvasObject {
 	desk, id := m.s.desk, r.Person.ID
 	if !r.This && !desk.Me().Speaks(r.Person.Org) {
 		if m.s.manages() {
@@ -65,7 +65,7 @@ func (m *theMembers) contact(r query.MemberRow, sheet *drawer) fyne.CanvasObject
 		xwidget.NewText(xwidget.Body, email), xwidget.NewText(xwidget.Body, phone)), acts)
 }
 
-func (m *theMembers) rename(r query.MemberRow) {
+func (m *memberList) rename(r query.MemberRow) {
 	name, nameField := ui.NameField(r.Name)
 	ui.ActForm{
 		Title: "Edit the name of " + nameOf(r), Verb: "Save name", Cancel: "Cancel", Toast: "The name has been saved.",

@@ -21,11 +21,11 @@ import (
 
 // Data is what the page reads, and how it invites.
 type Data interface {
-	forms.FolderformSource
+	forms.FolderSource
 	held.MemberSource
 	profile.Source
 	listing.HostSource
-	payment.StatementSource
+	payment.IncomeSource
 	thanks.Source
 	ui.ContactSource
 	Organisations(ctx context.Context) ([]members.OrgRow, error)

@@ -50,7 +50,7 @@ func (s *screen) addEmployer() {
 		}
 		f.Box.Refresh()
 	}
-	f.Run = ui.Checked(s.desk, "The employer has been added.", func() (command.Command, error) {
+	f.Run = ui.BuildAndTry(s.desk, "The employer has been added.", func() (command.Command, error) {
 		switch {
 		case kind.Value() == "":
 			return nil, core.Errorf(core.Invalid, "Select the type of employer.").On("type")

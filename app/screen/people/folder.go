@@ -18,11 +18,11 @@ func (s *screen) adviseOnFolder(content *fyne.Container, name string) {
 	content.Add(advice)
 	var load func()
 	load = func() {
-		ui.Load(s.desk.Work(), new(ui.Latest), s.data.SharedFolder, func(now forms.State, _ error) {
+		ui.Load(s.desk.Work(), new(ui.Latest), s.data.SharedFolder, func(now forms.FolderState, _ error) {
 			advice.Objects = []fyne.CanvasObject{
 				xwidget.NewText(xwidget.Body, "Laptops at different trusts usually cannot connect to each other. "+
 					"To share changes automatically, choose a shared folder before you save the invitation."),
-				xwidget.Row(0, xwidget.NewButton(xwidget.Secondary, forms.FolderformLabel, func() { forms.FolderformOpen(s.desk, s.data, load) })),
+				xwidget.Row(0, xwidget.NewButton(xwidget.Secondary, forms.FolderLabel, func() { forms.AskForFolder(s.desk, s.data, load) })),
 			}
 			if now.Path != "" {
 				advice.Objects = []fyne.CanvasObject{xwidget.NewText(xwidget.Strong, "Give "+name+" permission to edit the shared "+
@@ -34,7 +34,7 @@ func (s *screen) adviseOnFolder(content *fyne.Container, name string) {
 	load()
 }
 
-func (s *screen) usesFolder() bool { return s.desk.Sharing().Route == computer.Folder }
+func (s *screen) usesFolder() bool { return s.desk.Sharing().Route == computer.ByFolder }
 
 // withFolderAccess adds a reminder to the text about a removal.
 func (s *screen) withFolderAccess(text string) string {

@@ -73,7 +73,7 @@ func (s *hostScreen) openSheet() {
 func (s *hostScreen) load() {
 	ui.Load(s.desk.Work(), &s.latest, func(ctx context.Context) (r hostRecord, err error) {
 		if r.Page, err = profile.Read(ctx, s.data, s.person); err == nil {
-			r.notes, err = cards.Read(ctx, s.data, r.Person)
+			r.notes, err = cards.ReadNotes(ctx, s.data, r.Person)
 		}
 		return r, err
 	}, func(r hostRecord, err error) {
@@ -97,13 +97,13 @@ func (s *hostScreen) show() {
 	if p.Stopped {
 		banners = append(banners, xwidget.NewBanner(xwidget.BannerError, "Placements are stopped", notTold(p.Name)))
 	}
-	banners = append(banners, standing.Banners(s.desk, p.Warnings, p.Person)...)
+	banners = append(banners, standing.WarningBanners(s.desk, p.Warnings, p.Person)...)
 	main := []fyne.CanvasObject{s.approval(), parts.Card(p.notes.Latest(s.desk))}
 	if !p.Hosts {
-		s.body.Objects = append(banners, parts.Page(main, []fyne.CanvasObject{cards.New(s.desk, p.History)}))
+		s.body.Objects = append(banners, parts.Page(main, []fyne.CanvasObject{cards.History(s.desk, p.History)}))
 		return
 	}
-	history := s.folds.New("history", "History", func() fyne.CanvasObject { return cards.Body(s.desk, p.History) })
+	history := s.folds.New("history", "History", func() fyne.CanvasObject { return cards.HistoryBody(s.desk, p.History) })
 	aside := append(s.rooms(), parts.Card(s.pastGuests(), history))
 	s.body.Objects = append(banners, parts.Page(append(main, s.guests(), s.rent()), aside))
 }

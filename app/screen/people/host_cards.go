@@ -35,7 +35,7 @@ func cells(all ...fyne.CanvasObject) fyne.CanvasObject {
 }
 
 func (s *hostScreen) guestRow(b bookings.BookingRow, more string) fyne.CanvasObject {
-	dates := bookings.Dates(b)
+	dates := bookings.ShownDates(b)
 	row := xwidget.VBox(0, cells(xwidget.NewLink(b.AllGuests(), s.opens(ui.PageBooking, b.Booking)),
 		xwidget.NewText(xwidget.Body, dates.From.Short()+" to "+dates.To.Short()), xwidget.NewText(xwidget.Body, b.Words())))
 	if more != "" {

@@ -38,7 +38,7 @@ func readSubjects(ctx context.Context, data IncidentData) (all subjects, _ error
 		return all, err
 	}
 	for _, b := range stays {
-		host, from := cmp.Or(b.HostName, b.RoomTitle), " from "+bookings.Dates(b).From.Short()
+		host, from := cmp.Or(b.HostName, b.RoomTitle), " from "+bookings.ShownDates(b).From.Short()
 		all.add(host+", hosting "+b.Guest+from, safety.CorrectIncident{Booking: b.Booking})
 		all.add(b.Guest+", guest of "+host+from, safety.CorrectIncident{Booking: b.Booking, AboutGuest: true})
 	}
@@ -53,7 +53,7 @@ func readSubjects(ctx context.Context, data IncidentData) (all subjects, _ error
 
 func (p *incidentPage) loadSubjects() {
 	read := func(ctx context.Context) (subjects, error) { return readSubjects(ctx, p.data) }
-	ui.DeskworkLoad(p.desk, &p.asking, read, p.correct)
+	ui.LoadOrFail(p.desk, &p.asking, read, p.correct)
 }
 
 func (p *incidentPage) correct(all subjects) {

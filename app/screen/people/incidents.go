@@ -82,7 +82,7 @@ func (t *incidents) show(text string) fyne.CanvasObject {
 
 // report records an incident about a member, an arrival or a stay, and opens it.
 func (s *screen) report(about safety.Report) {
-	forms.Report(s.desk, s.data, about, func(id core.ID) {
+	forms.ReportProblem(s.desk, s.data, about, func(id core.ID) {
 		s.desk.Go(ui.ToID(ui.PageIncident, id))
 	})
 }

@@ -103,20 +103,20 @@ func (s *screen) send(c members.InvitePerson, name string, roles core.Roles, at 
 				return
 			}
 			done(command.Receipt{})
-			s.showInvitation(i, name, c.Until, command.AccessAdvice(s.desk.Me().Roles, roles))
+			s.showInvitation(i, name, c.Until, members.AccessAdvice(s.desk.Me().Roles, roles))
 		})
 }
 
 // invite invites another computer of a member.
 func (s *screen) invite(r *query.MemberRow) {
-	ui.DeskworkLoad(s.desk, &s.opening, func(ctx context.Context) (safety.Notice, error) {
-		return safety.Read(ctx, s.data, safety.ForMember, r.Person.ID)
-	}, func(n safety.Notice) {
+	ui.LoadOrFail(s.desk, &s.opening, func(ctx context.Context) (safety.CopyNotice, error) {
+		return safety.Read(ctx, s.data, safety.CopyNoticeForMember, r.Person.ID)
+	}, func(n safety.CopyNotice) {
 		s.askToInvite(r, n)
 	})
 }
 
-func (s *screen) askToInvite(r *query.MemberRow, n safety.Notice) {
+func (s *screen) askToInvite(r *query.MemberRow, n safety.CopyNotice) {
 	v := s.newInvitation()
 	title := "Add a computer for " + nameOf(*r)
 	if r.This {
@@ -153,10 +153,10 @@ func (s *screen) askToInvite(r *query.MemberRow, n safety.Notice) {
 }
 
 // add opens the form for a new person.
-func (m *theMembers) add() { m.addAs(members.InvitePerson{}) }
+func (m *memberList) add() { m.addAs(members.InvitePerson{}) }
 
 // addAs is add with what is known of them filled in.
-func (m *theMembers) addAs(known members.InvitePerson) {
+func (m *memberList) addAs(known members.InvitePerson) {
 	name := xwidget.NewTextField("The name that colleagues know them by")
 	name.MaxLength = core.MaxName
 	org, held := m.orgs(""), newRoleGroup(known.Roles)
@@ -200,7 +200,7 @@ func (m *theMembers) addAs(known members.InvitePerson) {
 		require(named, strings.TrimSpace(name.Text()) == "", "Enter their name.")
 		require(at, org.Value() == "", "Select the organisation they work for.")
 		require(as, rolesIn(held) == 0, "Select at least one role.")
-		require(way, how.Value() == "" && safety.IsChoice(rolesIn(held)), "Select how they will take part.")
+		require(way, how.Value() == "" && safety.CopyIsOptional(rolesIn(held)), "Select how they will take part.")
 		c := members.InvitePerson{Name: name.Text(), Org: org.Value(), Roles: rolesIn(held)}
 		if !fine {
 			failed(nil)
@@ -235,10 +235,10 @@ func (v *invitation) askHow(name *xwidget.TextField, roles *xwidget.CheckGroup, 
 	notice, chosen := xwidget.NewBanner(xwidget.BannerInfo, "", ""), ""
 	update := func() {
 		how.SetValue(chosen)
-		if chosen == "" && !safety.IsChoice(rolesIn(roles)) {
+		if chosen == "" && !safety.CopyIsOptional(rolesIn(roles)) {
 			how.SetValue(withComputer)
 		}
-		n := safety.ForNew(name.Text(), rolesIn(roles))
+		n := safety.CopyNoticeForNew(name.Text(), rolesIn(roles))
 		notice.Set(xwidget.BannerInfo, n.Question, n.Text)
 		notice.Hidden = n.Question == "" || chosen == withoutOne
 		v.hide(chosen == withoutOne)
@@ -268,7 +268,7 @@ func (s *screen) addAsked() {
 }
 
 // orgs returns a select of the current organisations, plus the person's own.
-func (m *theMembers) orgs(was string) *xwidget.Select {
+func (m *memberList) orgs(was string) *xwidget.Select {
 	org := xwidget.NewSelect("Select an organisation", m.s.currentOrgs(was), nil)
 	org.SetValue(was)
 	return org

@@ -28,7 +28,7 @@ func (s *screen) mayRecordLeaving(r query.MemberRow) bool {
 
 // left asks who takes over, if there is anything to take over, and then shows what will happen.
 func (s *screen) left(r query.MemberRow) {
-	ui.DeskworkLoad(s.desk, &s.opening, func(ctx context.Context) (leaver.Choices, error) {
+	ui.LoadOrFail(s.desk, &s.opening, func(ctx context.Context) (leaver.Choices, error) {
 		return safety.Read(ctx, s.data, leaver.ChoicesFor, r.Person.ID)
 	}, func(c leaver.Choices) {
 		switch {

@@ -15,16 +15,16 @@ import (
 	"settle.example/settle/marketplace/safety"
 )
 
-// theMembers is the view of people.
-type theMembers struct {
+// memberList is the view of people.
+type memberList struct {
 	s    *screen
 	rows []query.MemberRow
 	grid *xwidget.Grid
 	card *xwidget.Card
 }
 
-func newMembers(s *screen) *theMembers {
-	m := &theMembers{s: s}
+func newMemberList(s *screen) *memberList {
+	m := &memberList{s: s}
 	last := xwidget.Column[query.MemberRow]{Title: "Computers", Width: 190, HideBelow: 640, Cell: m.computersCell}
 	if s.safeguards() {
 		last.Title, last.Cell = "Status", m.statusCell
@@ -47,7 +47,7 @@ func newMembers(s *screen) *theMembers {
 }
 
 // show returns the people that match, or why there are none. The current row stays with its person.
-func (m *theMembers) show(all pageData, text, role string) fyne.CanvasObject {
+func (m *memberList) show(all pageData, text, role string) fyne.CanvasObject {
 	var was core.ID
 	if i := m.grid.Current(); i >= 0 && i < len(m.rows) {
 		was = m.rows[i].Person.ID
@@ -57,14 +57,14 @@ func (m *theMembers) show(all pageData, text, role string) fyne.CanvasObject {
 	listed := all.members
 	if role == holdsCopy {
 		listed = slices.DeleteFunc(slices.Concat(all.members, all.alwaysOn), func(r query.MemberRow) bool {
-			return all.copies[r.Person.ID] == safety.Held{}
+			return all.copies[r.Person.ID] == safety.CopiesHeld{}
 		})
 	}
-	contact, payee := profile.Parse(text), payment.ParseReference(text)
+	contact, payee := profile.ParseSearch(text), payment.ParsePayeeReference(text)
 	for _, r := range listed {
 		d := all.contacts[r.Person.ID]
 		found := contact.Matches(d.Phone, d.Email) || matches(text, r.Name, m.s.all.orgs.Name(r.Person.Org), d.Email) ||
-			payee != "" && payee == payment.Reference(r.Person.ID)
+			payee != "" && payee == payment.PayeeReference(r.Person.ID)
 		if found && (held == 0 || r.Person.Roles.Has(held)) {
 			m.rows = append(m.rows, r)
 		}
@@ -83,7 +83,7 @@ func (m *theMembers) show(all pageData, text, role string) fyne.CanvasObject {
 func nameOf(r query.MemberRow) string { return cmp.Or(r.Name, "Someone") }
 
 // statusCell shows computers to someone who has asked who holds a copy, and for members who need no approval and have none.
-func (m *theMembers) statusCell(r query.MemberRow) xwidget.Cell {
+func (m *memberList) statusCell(r query.MemberRow) xwidget.Cell {
 	standing := m.s.safety.statuses[r.Person.ID]
 	if m.s.role.Value() == holdsCopy || standing == 0 && len(r.Devices) == 0 {
 		return m.computersCell(r)
@@ -91,7 +91,7 @@ func (m *theMembers) statusCell(r query.MemberRow) xwidget.Cell {
 	return statusCells[standing]
 }
 
-func (m *theMembers) computersCell(r query.MemberRow) xwidget.Cell {
+func (m *memberList) computersCell(r query.MemberRow) xwidget.Cell {
 	if m.s.role.Value() != holdsCopy {
 		return xwidget.Cell{Text: m.computersText(r)}
 	}
@@ -104,7 +104,7 @@ func (m *theMembers) computersCell(r query.MemberRow) xwidget.Cell {
 }
 
 // computersText counts a person's active computers. Only users who may invite see invitations.
-func (m *theMembers) computersText(r query.MemberRow) string {
+func (m *memberList) computersText(r query.MemberRow) string {
 	n := 0
 	for _, d := range r.Devices {
 		if !d.Revoked {

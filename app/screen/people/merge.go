@@ -22,7 +22,7 @@ import (
 
 // duplicates returns the part of a host's or volunteer's sheet that merges and separates records. It is nil for a user
 // who may do neither.
-func (m *theMembers) duplicates(r query.MemberRow, d *drawer) fyne.CanvasObject {
+func (m *memberList) duplicates(r query.MemberRow, d *drawer) fyne.CanvasObject {
 	if r.This || !m.s.safeguards() || !m.s.desk.Me().Speaks(r.Person.Org) ||
 		!r.Person.Roles.Has(members.ImportedRoles) && len(r.Duplicates) == 0 {
 		return nil
@@ -44,14 +44,14 @@ func (m *theMembers) duplicates(r query.MemberRow, d *drawer) fyne.CanvasObject 
 }
 
 // recordWords adds the contact details that tell two records with one name apart.
-func (m *theMembers) recordWords(person core.ID, name string) string {
+func (m *memberList) recordWords(person core.ID, name string) string {
 	contact := m.s.all.contacts[person]
 	return strings.Join(slices.DeleteFunc([]string{name, contact.Email, contact.Phone}, func(s string) bool { return s == "" }), ", ")
 }
 
-func (m *theMembers) chooseDuplicate(r query.MemberRow) {
+func (m *memberList) chooseDuplicate(r query.MemberRow) {
 	s := m.s
-	ui.DeskworkLoad(s.desk, &s.opening, func(ctx context.Context) (map[core.ID]merge.Merge, error) {
+	ui.LoadOrFail(s.desk, &s.opening, func(ctx context.Context) (map[core.ID]merge.Merge, error) {
 		return safety.Read(ctx, s.data, merge.Possible, r.Person.ID)
 	}, func(possible map[core.ID]merge.Merge) {
 		m.offerDuplicates(r, possible)
@@ -61,7 +61,7 @@ func (m *theMembers) chooseDuplicate(r query.MemberRow) {
 const mergeRules = "Both records must be at the same organisation. The duplicate must not have a computer or an " +
 	"unused invitation. If the duplicate has a role, the record you keep must have it too."
 
-func (m *theMembers) offerDuplicates(r query.MemberRow, possible map[core.ID]merge.Merge) {
+func (m *memberList) offerDuplicates(r query.MemberRow, possible map[core.ID]merge.Merge) {
 	var options []xwidget.Option
 	rows := map[core.ID]query.MemberRow{r.Person.ID: r}
 	for _, other := range m.s.all.members {
@@ -81,7 +81,7 @@ func (m *theMembers) offerDuplicates(r query.MemberRow, possible map[core.ID]mer
 		})
 }
 
-func (m *theMembers) confirmMerge(keep, duplicate query.MemberRow) {
+func (m *memberList) confirmMerge(keep, duplicate query.MemberRow) {
 	contact := "Settle will add any missing contact details from the duplicate, and show you any that are different."
 	if len(keep.Devices) > 0 {
 		contact = "This person uses Settle, so their contact details will not change. They will see the duplicate’s rooms and " +
@@ -103,7 +103,7 @@ func (m *theMembers) confirmMerge(keep, duplicate query.MemberRow) {
 	}.Show(m.s.desk)
 }
 
-func (m *theMembers) separate(duplicate core.ID, name string) {
+func (m *memberList) separate(duplicate core.ID, name string) {
 	ui.ActForm{
 		Title: "Make " + name + " a separate record again?", Verb: "Undo merge", Cancel: "Cancel", Toast: "The records are separate again.",
 		Body: "This record will get back the rooms, offers, contact details and checks that it had. Anything added since the merge " +
@@ -117,9 +117,9 @@ func (m *theMembers) separate(duplicate core.ID, name string) {
 }
 
 // checkBeds shows the listings that may be for the same bed. A user who asked sees every pair, or is told that there is none.
-func (m *theMembers) checkBeds(person core.ID, asked bool) {
+func (m *memberList) checkBeds(person core.ID, asked bool) {
 	s := m.s
-	ui.DeskworkLoad(s.desk, &s.opening, func(ctx context.Context) ([]merge.Pair, error) {
+	ui.LoadOrFail(s.desk, &s.opening, func(ctx context.Context) ([]merge.Pair, error) {
 		if asked {
 			return safety.Read(ctx, s.data, merge.AllPairs, person)
 		}
@@ -136,7 +136,7 @@ func (m *theMembers) checkBeds(person core.ID, asked bool) {
 }
 
 // listingOption says which record a listing came from and when, because 2 listings for one bed are often identical.
-func (m *theMembers) listingOption(person core.ID, l, other merge.Listing) xwidget.Option {
+func (m *memberList) listingOption(person core.ID, l, other merge.Listing) xwidget.Option {
 	record := ", from the duplicate"
 	switch l.ListedFor {
 	case other.ListedFor:
@@ -150,7 +150,7 @@ func (m *theMembers) listingOption(person core.ID, l, other merge.Listing) xwidg
 	}
 }
 
-func (m *theMembers) showBeds(person core.ID, pairs []merge.Pair) {
+func (m *memberList) showBeds(person core.ID, pairs []merge.Pair) {
 	var chosen merge.KeepListing
 	var groups []*xwidget.RadioGroup
 	content := xwidget.VBox(look.Space16, xwidget.NewText(xwidget.Body, "If 2 listings are for one bed, keep only one so that it "+
@@ -173,7 +173,7 @@ func (m *theMembers) showBeds(person core.ID, pairs []merge.Pair) {
 	}
 	ui.ActForm{
 		Title: "Is the same bed listed twice?", Verb: "Keep only this one", Cancel: "Keep all listings", Content: []fyne.CanvasObject{content},
-		Run: ui.Checked(m.s.desk, "The other listing is no longer offered.", func() (command.Command, error) {
+		Run: ui.BuildAndTry(m.s.desk, "The other listing is no longer offered.", func() (command.Command, error) {
 			if chosen.Keep.IsZero() {
 				return nil, core.Errorf(core.Invalid, "Select the listing to keep, or select “Keep all listings”.")
 			}

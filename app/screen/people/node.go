@@ -11,7 +11,7 @@ import (
 )
 
 // nodeButton lets a registrar name an always-on computer as its trust's node, or stop using it. It may be nil.
-func (m *theMembers) nodeButton(c query.ComputerRow, then func(func()) func()) fyne.CanvasObject {
+func (m *memberList) nodeButton(c query.ComputerRow, then func(func()) func()) fyne.CanvasObject {
 	desk := m.s.desk
 	if !desk.Me().Roles.Has(core.RoleRegistrar) || !c.Named && (!c.AlwaysOn || c.Revoked) {
 		return nil

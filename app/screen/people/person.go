@@ -13,8 +13,8 @@ import (
 )
 
 // activate opens the page of a host or volunteer, or anyone else's sheet.
-func (m *theMembers) activate(i int) {
-	if i >= 0 && i < len(m.rows) && profile.Has(&m.rows[i], m.s.desk.Me().Roles) {
+func (m *memberList) activate(i int) {
+	if i >= 0 && i < len(m.rows) && profile.HasPage(&m.rows[i], m.s.desk.Me().Roles) {
 		m.s.desk.Go(ui.ToID(ui.PagePeople, m.rows[i].Person.ID))
 		return
 	}
@@ -22,20 +22,20 @@ func (m *theMembers) activate(i int) {
 }
 
 // open shows a person's roles, computers and actions in a sheet.
-func (m *theMembers) open(i int) {
+func (m *memberList) open(i int) {
 	if i < 0 || i >= len(m.rows) {
 		return
 	}
 	r := m.rows[i]
 	if !m.s.safeguards() {
-		m.sheet(r, peopleStanding{})
+		m.sheet(r, memberStanding{})
 		return
 	}
-	m.s.withStanding(r.Person.ID, func(p peopleStanding) { m.sheet(r, p) })
+	m.s.withStanding(r.Person.ID, func(p memberStanding) { m.sheet(r, p) })
 }
 
-func (m *theMembers) sheet(r query.MemberRow, p peopleStanding) {
-	d := &drawer{hasMore: m.s.safeguards() && profile.Has(&r, m.s.desk.Me().Roles)}
+func (m *memberList) sheet(r query.MemberRow, p memberStanding) {
+	d := &drawer{hasMore: m.s.safeguards() && profile.HasPage(&r, m.s.desk.Me().Roles)}
 	parts := xwidget.VBox(look.Space24, m.about(r))
 	if contact := m.contact(r, d); contact != nil {
 		parts.Add(contact)
@@ -82,12 +82,12 @@ func (m *theMembers) sheet(r query.MemberRow, p peopleStanding) {
 }
 
 // about shows a person's organisation and roles.
-func (m *theMembers) about(r query.MemberRow) fyne.CanvasObject {
+func (m *memberList) about(r query.MemberRow) fyne.CanvasObject {
 	return xwidget.VBox(12, labelled("Organisation", m.s.all.orgs.Name(r.Person.Org)), labelled("Roles", rolesOrLeft(r)))
 }
 
 // computers returns the computers of a person, each with the way to remove it.
-func (m *theMembers) computers(r query.MemberRow, then func(func()) func()) fyne.CanvasObject {
+func (m *memberList) computers(r query.MemberRow, then func(func()) func()) fyne.CanvasObject {
 	var rows []fyne.CanvasObject
 	for _, c := range m.s.all.computers {
 		if c.Person == r.Person.ID {
@@ -101,7 +101,7 @@ func (m *theMembers) computers(r query.MemberRow, then func(func()) func()) fyne
 }
 
 // computer is one computer of a person: since when, when it was last heard of, and the way to remove it.
-func (m *theMembers) computer(r query.MemberRow, c query.ComputerRow, then func(func()) func()) fyne.CanvasObject {
+func (m *memberList) computer(r query.MemberRow, c query.ComputerRow, then func(func()) func()) fyne.CanvasObject {
 	title, note := c.SeenAt(m.s.now()), "Joined on "+c.Joined.Date().Long()
 	if c.AlwaysOn {
 		note += ". Always-on computer"
@@ -131,7 +131,7 @@ func (m *theMembers) computer(r query.MemberRow, c query.ComputerRow, then func(
 }
 
 // change asks for new roles or another organisation.
-func (m *theMembers) change(r query.MemberRow) {
+func (m *memberList) change(r query.MemberRow) {
 	org, held := m.orgs(r.Person.Org), newRoleGroup(r.Person.Roles)
 	atOnce := xwidget.NewCheckBox("Apply this change immediately", nil)
 	var change members.ChangeRoles

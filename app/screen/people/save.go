@@ -20,23 +20,23 @@ import (
 )
 
 // listActions returns the buttons that act on everyone who is listed.
-func (m *theMembers) listActions() fyne.CanvasObject {
-	save := forms.Button(m.s.desk, savefile.People, m.capture)
+func (m *memberList) listActions() fyne.CanvasObject {
+	save := forms.SaveListButton(m.s.desk, savefile.PeopleList, m.capture)
 	emails := xwidget.NewButton(xwidget.Secondary, "Copy email addresses", m.copyEmails)
 	save.Compact, emails.Compact = true, true
 	emails.Hidden = !m.s.desk.Me().Roles.Has(core.RoleLead | core.RoleCoordinator)
 	return xwidget.Inset(look.Space4, 0, 0, 0, xwidget.Row(look.Space8, save, emails))
 }
 
-func (m *theMembers) capture() forms.Reader {
+func (m *memberList) capture() forms.ListReader {
 	list := savefile.List{
-		Filters:  forms.Filters(m.s.text.Text(), m.s.role),
+		Filters:  forms.FilterWords(m.s.text.Text(), m.s.role),
 		Headings: []string{"Name", "Organisation", "Email address", "Phone number", "Roles", "Computers"},
 	}
 	for _, r := range m.rows {
 		contact := m.s.all.contacts[r.Person.ID]
-		list.Rows = append(list.Rows, savefile.Texts(nameOf(r), m.s.all.orgs.Name(r.Person.Org), contact.Email, contact.Phone,
-			rolesOrLeft(r), forms.Words(m.computersCell(r))))
+		list.Rows = append(list.Rows, savefile.TextCells(nameOf(r), m.s.all.orgs.Name(r.Person.Org), contact.Email, contact.Phone,
+			rolesOrLeft(r), forms.CellWords(m.computersCell(r))))
 	}
 	return func(context.Context) (savefile.List, error) { return list, nil }
 }
@@ -79,10 +79,10 @@ func whyNotEmailed(r query.MemberRow, contact members.ContactDetails) string {
 }
 
 // copyEmails fills the clipboard only once the access log has recorded it.
-func (m *theMembers) copyEmails() {
+func (m *memberList) copyEmails() {
 	desk := m.s.desk
 	addresses, leftOut := recipients(m.rows, m.s.all.contacts)
-	ui.Long(desk, "Copying email addresses", func(ctx context.Context, _ func(int, int)) error {
+	ui.RunLong(desk, "Copying email addresses", func(ctx context.Context, _ func(int, int)) error {
 		return desk.RecordExport(ctx, accesslog.Of(accesslog.EmailAddresses, len(addresses)))
 	}, func() {
 		title, content := "There are no email addresses to copy", xwidget.VBox(look.Space16)

@@ -9,9 +9,9 @@ import (
 	"fyne.io/fyne/v2"
 
 	"settle.example/settle/app/screen/people"
+	"settle.example/settle/app/screen/smallscheme"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/forms"
-	"settle.example/settle/app/ui/smallscheme"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
@@ -47,8 +47,8 @@ func (s *source) AddAddress(_ context.Context, address string) error {
 	return nil
 }
 
-func (s *source) SharedFolder(context.Context) (forms.State, error) {
-	return forms.State{Path: s.folder}, nil
+func (s *source) SharedFolder(context.Context) (forms.FolderState, error) {
+	return forms.FolderState{Path: s.folder}, nil
 }
 
 func (s *source) UseFolder(_ context.Context, path string, _ bool) (string, error) {

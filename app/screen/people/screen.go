@@ -61,7 +61,7 @@ type pageData struct {
 	computers []query.ComputerRow
 	contacts  map[core.ID]members.ContactDetails
 	invited   []query.InvitationRow // those that need attention
-	copies    map[core.ID]safety.Held
+	copies    map[core.ID]safety.CopiesHeld
 }
 
 type screen struct {
@@ -85,7 +85,7 @@ type screen struct {
 	tabs           *xwidget.Tabs
 	body           *fyne.Container
 	root           *xwidget.Scroll
-	members        *theMembers
+	members        *memberList
 	invitations    *invitations
 	orgs           *orgs
 	workplaces     *workplaces
@@ -140,7 +140,7 @@ func (s *screen) Content() fyne.CanvasObject {
 		return container.NewGridWrap(fyne.NewSize(w, look.InputHeight), o)
 	}
 	s.line = xwidget.Flow(look.Space8, wide(300, s.text), wide(190, s.role), wide(210, s.standing))
-	s.members, s.invitations, s.orgs, s.workplaces = newMembers(s), newInvitations(s), newOrgs(s), newWorkplaces(s)
+	s.members, s.invitations, s.orgs, s.workplaces = newMemberList(s), newInvitations(s), newOrgs(s), newWorkplaces(s)
 	s.line.Add(s.members.listActions())
 	s.approvals, s.incidents, s.log = newApprovals(s), newIncidents(s), newAccessLog(s)
 	s.body = container.NewStack(xwidget.Middle(xwidget.NewText(xwidget.Muted, "Loading members…")))
@@ -199,7 +199,7 @@ func (s *screen) load() {
 		if s.manages() || s.safeguards() {
 			all, err = s.data.Invitations(ctx)
 		}
-		got.copies = safety.Holders(slices.Concat(got.members, got.alwaysOn), all)
+		got.copies = safety.CopyHolders(slices.Concat(got.members, got.alwaysOn), all)
 		if !s.manages() {
 			return got, err
 		}

@@ -19,8 +19,8 @@ import (
 	"settle.example/settle/marketplace/safety"
 )
 
-// peopleStanding is what a lead may know about one member's checks and placements.
-type peopleStanding struct {
+// memberStanding is what a lead may know about one member's checks and placements.
+type memberStanding struct {
 	approval safety.Approval // zero if they need none
 	homes    []safety.Home
 	stop     *safety.Stop
@@ -28,28 +28,28 @@ type peopleStanding struct {
 }
 
 // withStanding loads a member's standing and passes it to show.
-func (s *screen) withStanding(person core.ID, show func(peopleStanding)) {
-	ui.DeskworkLoad(s.desk, &s.opening, func(ctx context.Context) (peopleStanding, error) {
-		return safety.ReadAll(ctx, s.data, func(v command.View) (peopleStanding, error) {
+func (s *screen) withStanding(person core.ID, show func(memberStanding)) {
+	ui.LoadOrFail(s.desk, &s.opening, func(ctx context.Context) (memberStanding, error) {
+		return safety.ReadAll(ctx, s.data, func(v command.View) (memberStanding, error) {
 			approval, approvalErr := safety.ApprovalOf(v, person)
 			homes, homesErr := safety.HomesOf(v, person)
 			stops, stopsErr := safety.Stops(v)
 			warned, warnedErr := caution.About(v, caution.InList(person))
-			return peopleStanding{approval, homes, stopOn(stops, person), warned}, errors.Join(approvalErr, homesErr, stopsErr, warnedErr)
+			return memberStanding{approval, homes, stopOn(stops, person), warned}, errors.Join(approvalErr, homesErr, stopsErr, warnedErr)
 		})
 	}, show)
 }
 
 // openChecks shows one row of the Approvals tab in a sheet.
 func (s *screen) openChecks(a safety.Approval) {
-	ui.DeskworkLoad(s.desk, &s.opening, func(ctx context.Context) (offered, error) { return s.readOffered(ctx, a.Person, a.Org) },
+	ui.LoadOrFail(s.desk, &s.opening, func(ctx context.Context) (offered, error) { return s.readOffered(ctx, a.Person, a.Org) },
 		func(o offered) {
 			s.showChecks(a, o)
 		})
 }
 
 func (s *screen) showChecks(a safety.Approval, o offered) {
-	s.withStanding(a.Person, func(p peopleStanding) {
+	s.withStanding(a.Person, func(p memberStanding) {
 		d, name := &drawer{}, cmp.Or(a.Name, "Someone")
 		parts := xwidget.VBox(look.Space24, labelled("Organisation", s.all.orgs.Name(a.Org)))
 		parts.Objects = append(parts.Objects, s.offeredParts(a.Person, o, d.then)...)
@@ -59,7 +59,7 @@ func (s *screen) showChecks(a safety.Approval, o offered) {
 }
 
 // standingParts returns the parts of a person's sheet that are about safety.
-func (s *screen) standingParts(person core.ID, name string, p peopleStanding, d *drawer) (parts []fyne.CanvasObject) {
+func (s *screen) standingParts(person core.ID, name string, p memberStanding, d *drawer) (parts []fyne.CanvasObject) {
 	if p.stop != nil {
 		parts = append(parts, xwidget.NewBanner(xwidget.BannerError, "Placements are stopped", stoppedBy(p.stop)+" "+notTold(name)))
 	}
@@ -76,7 +76,7 @@ func (s *screen) standingParts(person core.ID, name string, p peopleStanding, d 
 	d.add(acts, xwidget.Secondary, "Report a problem", func() { s.report(safety.Report{Person: person}) })
 	switch {
 	case p.stop == nil:
-		d.add(acts, xwidget.Secondary, "Stop placements", func() { forms.Stop(s.desk, person, name, nil) })
+		d.add(acts, xwidget.Secondary, "Stop placements", func() { forms.StopPlacements(s.desk, person, name, nil) })
 	case p.stop.MayResume:
 		d.add(acts, xwidget.Secondary, "Resume placements", func() { askResume(s.desk, s.data, person, name) })
 	}
@@ -86,7 +86,7 @@ func (s *screen) standingParts(person core.ID, name string, p peopleStanding, d 
 	return append(parts, xwidget.VBox(look.Space8, xwidget.NewText(xwidget.Caption, "If there is a problem"), acts))
 }
 
-func (s *screen) checksPart(p peopleStanding, d *drawer) fyne.CanvasObject {
+func (s *screen) checksPart(p memberStanding, d *drawer) fyne.CanvasObject {
 	a := p.approval
 	part := xwidget.VBox(look.Space8, labelled("Approval ("+approvedAs(a)+")", a.Progress()))
 	for _, c := range a.Made {
@@ -106,12 +106,12 @@ func (s *screen) checksPart(p peopleStanding, d *drawer) fyne.CanvasObject {
 	if len(a.Made) > 0 {
 		d.addRare(acts, xwidget.Secondary, "Correct a mistake", func() { s.removeChecks(p) })
 	}
-	label, email := "Thank them for offering", standing.Email{To: a.Person, Draft: thanks.Offered}
+	label, email := "Thank them for offering", standing.ThanksEmail{To: a.Person, Draft: thanks.Offered}
 	if a.State == safety.Approved {
 		label, email.Draft = "Email their approval", thanks.Approved
 	}
 	if a.State != safety.Expired {
-		d.addRare(acts, xwidget.Secondary, label, func() { standing.Show(s.desk, s.data, email) })
+		d.addRare(acts, xwidget.Secondary, label, func() { standing.DraftThanks(s.desk, s.data, email) })
 	}
 	part.Add(acts)
 	return part

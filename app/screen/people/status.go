@@ -27,7 +27,7 @@ var statusCells = map[status]xwidget.Cell{
 	statusExpiring: xwidget.TagCell(look.Warning, "Expiring"),
 	statusWaiting:  xwidget.TagCell(look.Warning, "Not approved"),
 	statusExpired:  xwidget.TagCell(look.Danger, "Out of date"),
-	statusWarned:   xwidget.TagCell(look.Warning, standing.WarningsTag),
+	statusWarned:   xwidget.TagCell(look.Warning, standing.WarningLabel),
 	statusStopped:  xwidget.TagCell(look.Danger, "Stopped"),
 }
 

@@ -99,7 +99,7 @@ func (s *screen) stopRow(stop *safety.Stop) fyne.CanvasObject {
 
 // askResume asks a coordinator why placements can resume.
 func askResume(desk ui.Desk, source safety.Source, subject core.ID, name string) {
-	ui.DeskworkLoad(desk, new(ui.Latest), func(ctx context.Context) (string, error) {
+	ui.LoadOrFail(desk, new(ui.Latest), func(ctx context.Context) (string, error) {
 		return safety.Read(ctx, source, safety.ResumeWarning, subject)
 	}, func(warning string) {
 		resumeForm(desk, subject, name, warning)

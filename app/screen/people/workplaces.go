@@ -60,7 +60,7 @@ func (w *workplaces) edit(site assets.Site) {
 			xwidget.NewField("Employer", "", employer).WithKey("org"),
 			xwidget.NewField("Postcode", "Settle uses the postcode to find rooms nearby", postcode).WithKey("postcode"),
 		},
-		Run: ui.Checked(desk, "The workplace has been saved.", func() (command.Command, error) {
+		Run: ui.BuildAndTry(desk, "The workplace has been saved.", func() (command.Command, error) {
 			return region.NewWorkplace(desk.Reference(), assets.Site{Code: site.Code, Name: name.Text(), Operator: employer.Value(), Postcode: postcode.Text()})
 		}),
 	}.Show(w.s.desk)

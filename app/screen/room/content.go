@@ -33,7 +33,7 @@ func (s *screen) show() {
 		s.reloadDialog()
 	}
 
-	main := xwidget.VBox(look.PageGap, s.gallery, s.about(), listing.Card(s.desk, &d.Room, s.workplace()), s.nights.card, s.home(), s.lodger())
+	main := xwidget.VBox(look.PageGap, s.gallery, s.about(), listing.CommuteCard(s.desk, &d.Room, s.workplace()), s.nights.card, s.home(), s.lodger())
 	aside := xwidget.VBox(look.PageGap, s.price.card, s.host())
 	if c := s.safetyCard(); c != nil {
 		aside.Add(c)
@@ -147,11 +147,11 @@ func (s *screen) banners() []fyne.CanvasObject {
 	}
 	switch why := s.closed(); {
 	case s.d.Clearance.Stopped, why == "" && s.d.Clearance.Warning() != "":
-		all = append(all, forms.Warning(s.d.Clearance))
+		all = append(all, forms.ClearanceWarning(s.d.Clearance))
 	case why != "":
 		all = append(all, xwidget.NewBanner(xwidget.BannerWarning, s.d.StateNow.Label(), why))
 	}
-	all = append(all, standing.Banners(s.desk, s.warnings, s.d.ID)...)
+	all = append(all, standing.WarningBanners(s.desk, s.warnings, s.d.ID)...)
 	if s.d.Facts.Pending {
 		all = append(all, xwidget.NewBanner(xwidget.BannerWarning, "Incomplete listing", offering.Missing(&s.d.Room)))
 	}

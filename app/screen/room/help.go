@@ -11,7 +11,7 @@ func (s *screen) Help() []ui.HelpSection {
 			"Accepting a request shares them with all leads at the guest’s trust and the coordinators. " +
 			"They appear on the booking once it is confirmed."},
 	}
-	return ui.For(s.desk, everyone, []ui.HelpSection{
+	return ui.HelpFor(s.desk, everyone, []ui.HelpSection{
 		{Heading: "Selecting nights", Body: "Drag across the nights in the calendar, or select the first night and then " +
 			"the last. If you use a keyboard, move with the arrow keys and hold Shift to select more nights. " +
 			"Press Enter to confirm your selection, or Escape to clear it. " +

@@ -63,7 +63,7 @@ func included(v core.Included) string {
 func (s *screen) lodger() fyne.CanvasObject {
 	today := core.DateOf(s.desk.Now())
 	notes := append(s.d.LawNotes(today), rooms.LawNote{Title: "Right to rent", Text: s.rightToRent(today)})
-	return xwidget.NewTitledCard("What the lodger needs to know", listing.Dated(listing.Notes(notes...), today))
+	return xwidget.NewTitledCard("What the lodger needs to know", listing.Dated(listing.LawNotes(notes...), today))
 }
 
 // rightToRent says who checks the right to rent and when, or why nobody has to.
@@ -71,7 +71,7 @@ func (s *screen) rightToRent(today core.Date) string {
 	stay := &core.Booking{Dates: s.stay.Dates, Facts: core.BookingFacts{GuestOrg: s.desk.Me().Org}}
 	now := core.InstantOf(s.desk.Now())
 	switch {
-	case !bookings.RoomRightToRent(&s.d.Room, stay, now).Needed:
+	case !bookings.RightToRentOf(&s.d.Room, stay, now).Needed:
 		return bookings.RightToRentNote(&s.d.Room, stay, now)
 	case s.stay.Whole():
 		return bookings.RightToRentNote(&s.d.Room, stay, now) + " " + rooms.RuleText(today, "right_to_rent_who")

@@ -5,7 +5,7 @@ import (
 
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
-	"settle.example/settle/app/ui/standing"
+	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace/core"
 )
@@ -17,7 +17,7 @@ func (s *screen) keeper() fyne.CanvasObject {
 	if !d.Mine && !d.KeptBy.Here && takeOver.Do == nil || d.StateNow == core.RoomRetired {
 		return nil
 	}
-	content := xwidget.VBox(look.Space16, xwidget.NewText(xwidget.Body, standing.KeptBy(d.KeptBy, core.InstantOf(s.desk.Now()))))
+	content := xwidget.VBox(look.Space16, xwidget.NewText(xwidget.Body, listing.KeptBy(d.KeptBy, core.InstantOf(s.desk.Now()))))
 	if d.KeptBy.Revoked {
 		content.Add(xwidget.NewInsetText("The computer that managed this calendar has been removed from Settle. " +
 			"Requests cannot be accepted until another computer takes over."))

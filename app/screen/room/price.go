@@ -70,11 +70,11 @@ func (p *price) show(d rooms.RoomDetail, dates core.Range, now core.Instant, off
 
 // showFree shows whether the nights can be requested, or which of the host's terms prevents it.
 func (p *price) showFree(d *rooms.RoomDetail, dates core.Range, now core.Instant) {
-	placement := bookings.RoomDetailPlacement(d, dates, now)
-	found, trouble := placement.Check(rooms.Refuse&^rooms.Listing|rooms.HostAway|rooms.DaysAway), ""
-	found &^= rooms.Waivable.If(slices.ContainsFunc(p.agreed, dates.Overlaps))
-	found &^= rooms.TooSoon.If(found.Has(rooms.Refuse &^ rooms.TooSoon)) // a phone call would not help
-	if found.Has(rooms.Refuse) {
+	placement := bookings.PlacementIn(d, dates, now)
+	found, trouble := placement.Check(rooms.LevelRefuse&^rooms.ListingFindings|rooms.HostAway|rooms.DaysAway), ""
+	found &^= rooms.WaivableFindings.If(slices.ContainsFunc(p.agreed, dates.Overlaps))
+	found &^= rooms.TooSoon.If(found.Has(rooms.LevelRefuse &^ rooms.TooSoon)) // a phone call would not help
+	if found.Has(rooms.LevelRefuse) {
 		trouble = core.Sentence(placement.Refusal(found))
 	}
 	switch found.First() {

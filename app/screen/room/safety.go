@@ -61,7 +61,7 @@ func (s *screen) safetyCard() fyne.CanvasObject {
 			name = cmp.Or(s.d.HostName, "this host")
 		}
 		card.Add(xwidget.Flow(look.Space8, xwidget.NewButton(xwidget.Secondary, "Stop placements", func() {
-			forms.Stop(s.desk, s.d.ID, name, s.load)
+			forms.StopPlacements(s.desk, s.d.ID, name, s.load)
 		})))
 	}
 	return xwidget.NewTitledCard("Safety and feedback", card)

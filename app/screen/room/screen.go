@@ -101,7 +101,7 @@ func (s *screen) load() {
 	var byPhone bool
 	me, mayAsk := s.desk.Me().Person, s.mayAsk()
 	read := func(ctx context.Context) (d rooms.RoomDetail, err error) {
-		if warned, err = standing.WarningsRead(ctx, s.data, caution.OfRoom(s.route.ID)); err != nil {
+		if warned, err = standing.ReadWarnings(ctx, s.data, caution.OfRoom(s.route.ID)); err != nil {
 			return d, err
 		}
 		if d, err = s.data.RoomDetail(ctx, s.route.ID); err != nil || !mayAsk {

@@ -30,7 +30,7 @@ func (s *screen) readSent(ctx context.Context, id core.ID) (b sentRequest, err e
 	if b.BookingDetail, err = s.data.BookingDetail(ctx, id); err != nil {
 		return b, err
 	}
-	pay, err := payment.Read(ctx, s.data, &b.BookingDetail)
+	pay, err := payment.ReadStay(ctx, s.data, &b.BookingDetail)
 	if err != nil {
 		return b, err
 	}
@@ -75,7 +75,7 @@ func (s *screen) sentBanner() fyne.CanvasObject {
 		return xwidget.NewBanner(xwidget.BannerSuccess, "This room is booked for "+stay, "")
 	}
 	if b.State == core.StateRequested && !b.Fold.Consent.IsZero() {
-		return xwidget.NewBanner(xwidget.BannerWarning, "This room is not booked yet for "+stay, phonecall.Waits)
+		return xwidget.NewBanner(xwidget.BannerWarning, "This room is not booked yet for "+stay, phonecall.OwnRoomWaits)
 	}
 	title := "You have requested this room for " + stay
 	next := "The host has until " + b.Deadline.String() + " to answer. You can check for their answer on the Requests page."

@@ -8,7 +8,7 @@ import (
 
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
-	"settle.example/settle/app/ui/standing"
+	"settle.example/settle/app/ui/forms"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace/amend"
 	"settle.example/settle/marketplace/arrivals"
@@ -95,7 +95,7 @@ func (f *form) ask(label, hint, was string, save func(string) (command.Command, 
 }
 
 func (f *form) packText(topic, text string) command.Command {
-	return command.SetWords{Org: f.desk.Me().Org, Topic: topic, Text: text}
+	return pack.SetWords{Org: f.desk.Me().Org, Topic: topic, Text: text}
 }
 
 // checkNumber accepts nothing, or a number that can be dialled from outside a hospital.
@@ -169,7 +169,7 @@ func (f *form) showWhoPays() {
 	if len(defaults) == 0 {
 		if f.terms == nil {
 			var questions fyne.CanvasObject
-			questions, f.terms = standing.FirstPaymentTerms()
+			questions, f.terms = forms.FirstPaymentTerms()
 			f.whoPays.Objects = []fyne.CanvasObject{questions}
 		}
 		return
@@ -179,7 +179,7 @@ func (f *form) showWhoPays() {
 		f.whoPays.Add(xwidget.NewText(xwidget.Body, payment.DescribeDefault(d)))
 	}
 	f.whoPays.Add(xwidget.Row(0, xwidget.NewButton(xwidget.Secondary, "Change who usually pays", func() {
-		standing.EditPaymentDefault(f.desk, f.stored.pays)
+		forms.EditPaymentDefault(f.desk, f.stored.pays)
 	})))
 }
 

@@ -15,7 +15,7 @@ import (
 
 // Backups makes backups automatically. Its methods are called in the background.
 type Backups interface {
-	BackupPlan(ctx context.Context) (computer.Plan, error)
+	BackupPlan(ctx context.Context) (computer.BackupPlan, error)
 	// SuggestBackupFolder returns "" if it finds none. local means that the folder would be lost with this computer.
 	SuggestBackupFolder() (folder string, local bool)
 	// UseBackupFolder makes a backup there at once.
@@ -27,7 +27,7 @@ type Backups interface {
 type backupCard struct {
 	desk    ui.Desk
 	machine Backups
-	loaded  func(computer.Plan) // may be nil
+	loaded  func(computer.BackupPlan) // may be nil
 	latest  ui.Latest
 
 	folder, suggestedFolder        string
@@ -39,7 +39,7 @@ type backupCard struct {
 
 // backupState is the plan and, while backups are off, a folder to suggest.
 type backupState struct {
-	computer.Plan
+	computer.BackupPlan
 	suggested      string
 	suggestedLocal bool
 }
@@ -61,7 +61,7 @@ func (c *backupCard) content(title string) fyne.CanvasObject {
 
 func (c *backupCard) load() {
 	ui.Load(c.desk.Work(), &c.latest, func(ctx context.Context) (now backupState, err error) {
-		if now.Plan, err = c.machine.BackupPlan(ctx); now.Folder == "" {
+		if now.BackupPlan, err = c.machine.BackupPlan(ctx); now.Folder == "" {
 			now.suggested, now.suggestedLocal = c.machine.SuggestBackupFolder()
 		}
 		return now, err
@@ -81,7 +81,7 @@ func (c *backupCard) load() {
 		c.suggested.Hidden, c.stop.Hidden = now.suggested == "", now.Folder == ""
 		c.body.Refresh()
 		if c.loaded != nil {
-			c.loaded(now.Plan)
+			c.loaded(now.BackupPlan)
 		}
 	})
 }
@@ -108,7 +108,7 @@ func (c *backupCard) use(folder string) {
 }
 
 func (c *backupCard) change(title, done string, do func(context.Context) error) {
-	ui.Long(c.desk, title, func(ctx context.Context, _ func(int, int)) error { return do(ctx) }, func() {
+	ui.RunLong(c.desk, title, func(ctx context.Context, _ func(int, int)) error { return do(ctx) }, func() {
 		c.desk.Toast(done, nil)
 		c.load()
 	})

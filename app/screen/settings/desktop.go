@@ -54,7 +54,7 @@ func (s *screen) logOn() fyne.CanvasObject {
 // problems builds the card for the log.
 func (s *screen) problems() fyne.CanvasObject {
 	save := func() {
-		file := ui.File{Title: "Save the log", Name: "settle-log-" + core.DateOf(s.desk.Now()).String() + ".txt", What: "The log"}
+		file := ui.FileToSave{Title: "Save the log", Name: "settle-log-" + core.DateOf(s.desk.Now()).String() + ".txt", What: "The log"}
 		file.Save(s.desk, func(ctx context.Context, path string) error {
 			return ui.WriteWhole(ctx, path, file.What, s.machine.WriteLog)
 		})

@@ -92,10 +92,10 @@ func (s *screen) removePassphrase() {
 
 // protect locks the key in the background, which takes a moment by design.
 func (s *screen) protect(passphrase, toast string, done func(), failed func(error)) {
-	ui.Load(s.desk.Work(), &s.locking, func(ctx context.Context) (computer.Recovery, error) {
+	ui.Load(s.desk.Work(), &s.locking, func(ctx context.Context) (computer.RecoveryFile, error) {
 		err := s.machine.SetPassphrase(ctx, passphrase)
 		return s.machine.Recovery(), err
-	}, func(recovery computer.Recovery, err error) {
+	}, func(recovery computer.RecoveryFile, err error) {
 		if err != nil {
 			failed(err)
 			return
@@ -115,7 +115,7 @@ func (s *screen) renew() {
 		Body: "The new key will be linked to the old one, so your membership will not change. " +
 			"Check this computer's date first. Settle will try to save any work that has a later date again, with today's date.",
 	}, func() {
-		ui.Long(s.desk, "Creating a new key", func(ctx context.Context, _ func(int, int)) error { return s.machine.Renew(ctx) }, func() {
+		ui.RunLong(s.desk, "Creating a new key", func(ctx context.Context, _ func(int, int)) error { return s.machine.Renew(ctx) }, func() {
 			s.desk.Toast("This computer now has a new key", nil)
 			s.load()
 		})

@@ -5,7 +5,7 @@ import (
 	"path/filepath"
 	"testing"
 
-	"settle.example/settle/app/ui/smallscheme"
+	"settle.example/settle/app/screen/smallscheme"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/amend"

@@ -22,7 +22,7 @@ func (s *screen) records() fyne.CanvasObject {
 	save := func(folder string) {
 		var saved export.Saved
 		o := export.Options{All: true, Today: core.DateOf(s.desk.Now()), Reference: s.desk.Reference()}
-		ui.Long(s.desk, "Exporting the records", func(ctx context.Context, _ func(int, int)) (err error) {
+		ui.RunLong(s.desk, "Exporting the records", func(ctx context.Context, _ func(int, int)) (err error) {
 			saved, err = export.Save(ctx, s.data, folder, o)
 			return err
 		}, func() {

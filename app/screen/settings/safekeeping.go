@@ -14,7 +14,7 @@ import (
 
 // RecoveryFile looks after the recovery file until it leaves this computer. Its methods are called in the background.
 type RecoveryFile interface {
-	Recovery() computer.Recovery
+	Recovery() computer.RecoveryFile
 	// MoveRecovery returns the file's new path.
 	MoveRecovery(ctx context.Context, folder string) (string, error)
 	// PrintRecovery opens the usual file in another program. EndPrinting locks it again, if it was locked.
@@ -37,8 +37,8 @@ type safekeeping struct {
 
 	latest   ui.Latest
 	backups  *backupCard
-	plan     computer.Plan
-	recovery computer.Recovery
+	plan     computer.BackupPlan
+	recovery computer.RecoveryFile
 	printing bool
 	done     string // what has just become of the recovery file
 
@@ -55,7 +55,7 @@ var (
 
 // Content builds the page.
 func (s *safekeeping) Content() fyne.CanvasObject {
-	s.backups = &backupCard{desk: s.desk, machine: s.machine, loaded: func(plan computer.Plan) {
+	s.backups = &backupCard{desk: s.desk, machine: s.machine, loaded: func(plan computer.BackupPlan) {
 		s.plan = plan
 		s.show()
 	}}
@@ -95,9 +95,9 @@ func (s *safekeeping) recoveryCard() fyne.CanvasObject {
 // Reload looks at both again.
 func (s *safekeeping) Reload(core.Change) {
 	s.backups.load()
-	ui.Load(s.desk.Work(), &s.latest, func(context.Context) (computer.Recovery, error) {
+	ui.Load(s.desk.Work(), &s.latest, func(context.Context) (computer.RecoveryFile, error) {
 		return s.machine.Recovery(), nil
-	}, func(now computer.Recovery, _ error) {
+	}, func(now computer.RecoveryFile, _ error) {
 		s.recovery = now
 		s.show()
 	})
@@ -119,7 +119,7 @@ func (s *safekeeping) show() {
 	case s.printing:
 		s.status.SetContent("Print the file from the program that has opened it, then select “I have printed it”.")
 	case s.recovery.Exposed:
-		s.status.SetContent(computer.NotLocked + " " + keepApart)
+		s.status.SetContent(computer.RecoveryNotLocked + " " + keepApart)
 	default:
 		s.status.SetContent(keepApart)
 	}

@@ -43,7 +43,7 @@ type Machine interface {
 // State describes the data folder.
 type State struct {
 	Size     int64 // what the data takes up, in bytes
-	Recovery computer.Recovery
+	Recovery computer.RecoveryFile
 	Key      KeyKept
 
 	KeepPassphrase bool // it cannot be removed, because the password store does not last
@@ -134,7 +134,7 @@ func (s *screen) load() {
 }
 
 // warn says that the recovery file still lies beside the data, where it does.
-func (s *screen) warn(recovery computer.Recovery) {
+func (s *screen) warn(recovery computer.RecoveryFile) {
 	s.warning.Objects = nil
 	if recovery.Path != "" {
 		s.warning.Add(xwidget.NewBanner(xwidget.BannerWarning, "The recovery file is still on this computer", recovery.Risk(),
@@ -200,7 +200,7 @@ func (s *screen) about() fyne.CanvasObject {
 func (s *screen) backup() {
 	name := "settle-backup-" + core.DateOf(s.desk.Now()).String() + ".backup"
 	s.desk.Save("Save the backup", name, func(path string) {
-		ui.Long(s.desk, "Backing up to "+filepath.Base(path), func(ctx context.Context, progress func(int, int)) error {
+		ui.RunLong(s.desk, "Backing up to "+filepath.Base(path), func(ctx context.Context, progress func(int, int)) error {
 			return s.machine.Backup(ctx, path, progress)
 		}, func() {
 			ui.Saved(s.desk, "The backup has been saved to "+path, filepath.Dir(path))
@@ -211,7 +211,7 @@ func (s *screen) backup() {
 func (s *screen) verify() {
 	var entries int
 	var damaged []string
-	ui.Long(s.desk, "Checking your data", func(ctx context.Context, progress func(int, int)) (err error) {
+	ui.RunLong(s.desk, "Checking your data", func(ctx context.Context, progress func(int, int)) (err error) {
 		entries, damaged, err = s.machine.Check(ctx, progress)
 		return err
 	}, func() {

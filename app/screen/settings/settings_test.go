@@ -6,8 +6,8 @@ import (
 	"testing"
 
 	"settle.example/settle/app/screen/settings"
+	"settle.example/settle/app/screen/smallscheme"
 	"settle.example/settle/app/ui"
-	"settle.example/settle/app/ui/smallscheme"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace/computer"
@@ -17,7 +17,7 @@ import (
 type machine struct {
 	settings.RecoveryFile // package app tests these on a real store
 
-	plan    computer.Plan
+	plan    computer.BackupPlan
 	backups []string
 	damaged []string
 	left    string
@@ -36,7 +36,7 @@ func (m *machine) State() (settings.State, error) {
 	return settings.State{Size: 12 << 20, Recovery: m.Recovery(), Key: m.kept}, nil
 }
 
-func (m *machine) Recovery() computer.Recovery { return computer.Recovery{Path: m.left} }
+func (m *machine) Recovery() computer.RecoveryFile { return computer.RecoveryFile{Path: m.left} }
 
 func (m *machine) SetPassphrase(_ context.Context, passphrase string) error {
 	m.set = append(m.set, passphrase)

@@ -31,7 +31,7 @@ func (s *screen) joinAgain() {
 }
 
 func (s *screen) rejoin(file, code string) {
-	ui.Long(s.desk, "Joining again", func(ctx context.Context, _ func(int, int)) error {
+	ui.RunLong(s.desk, "Joining again", func(ctx context.Context, _ func(int, int)) error {
 		return s.network.JoinAgain(ctx, file, code)
 	}, func() {
 		s.desk.Toast("The new invitation has been saved. This computer will rejoin when it next connects to another computer.", nil)

@@ -16,7 +16,7 @@ type folderCard struct {
 	s      *screen
 	body   *fyne.Container
 	latest ui.Latest
-	shown  *forms.State
+	shown  *forms.FolderState
 }
 
 func (c *folderCard) content(s *screen) fyne.CanvasObject {
@@ -25,7 +25,7 @@ func (c *folderCard) content(s *screen) fyne.CanvasObject {
 }
 
 func (c *folderCard) load() {
-	ui.Load(c.s.desk.Work(), &c.latest, c.s.data.SharedFolder, func(now forms.State, err error) {
+	ui.Load(c.s.desk.Work(), &c.latest, c.s.data.SharedFolder, func(now forms.FolderState, err error) {
 		switch {
 		case err != nil:
 			c.shown, c.body.Objects = nil, []fyne.CanvasObject{ui.Failure(err, c.load)}
@@ -41,9 +41,9 @@ func (c *folderCard) load() {
 	})
 }
 
-func (c *folderCard) parts(now forms.State) []fyne.CanvasObject {
+func (c *folderCard) parts(now forms.FolderState) []fyne.CanvasObject {
 	choose := func(label string) fyne.CanvasObject {
-		return xwidget.NewButton(xwidget.Secondary, label, func() { forms.FolderformOpen(c.s.desk, c.s.data, c.s.load) })
+		return xwidget.NewButton(xwidget.Secondary, label, func() { forms.AskForFolder(c.s.desk, c.s.data, c.s.load) })
 	}
 	switch {
 	case now.Path != "":
@@ -58,13 +58,13 @@ func (c *folderCard) parts(now forms.State) []fyne.CanvasObject {
 	case now.Asked != "":
 		return []fyne.CanvasObject{
 			xwidget.NewText(xwidget.Body, "Your colleagues use a folder called “"+now.Asked+"”. You have not chosen it yet."),
-			xwidget.Flow(look.Space16, choose(forms.FolderformLabel), xwidget.NewButton(xwidget.Secondary, "I share another way", c.stop)),
+			xwidget.Flow(look.Space16, choose(forms.FolderLabel), xwidget.NewButton(xwidget.Secondary, "I share another way", c.stop)),
 		}
 	}
 	return []fyne.CanvasObject{
 		xwidget.NewText(xwidget.Body, "If your computers cannot connect, Settle can share changes automatically through a "+
 			"folder in Teams, OneDrive or a network drive."),
-		xwidget.Flow(look.Space16, choose(forms.FolderformLabel)),
+		xwidget.Flow(look.Space16, choose(forms.FolderLabel)),
 	}
 }
 

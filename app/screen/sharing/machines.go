@@ -149,7 +149,7 @@ func (m Machine) words(now time.Time) (state, note string, tone look.Tone) {
 		return "Needs upgrading", "gets no changes", look.Warning
 	case m.ByFile && m.HasAll:
 		return "Has your changes", note, look.Success
-	case m.ByFile && m.Route == computer.Hand:
+	case m.ByFile && m.Route == computer.ByHand:
 		return "May need a file", note, look.Warning
 	case m.ByFile:
 		return "May not have your changes", note, look.Neutral

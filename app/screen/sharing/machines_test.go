@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"settle.example/settle/app/screen/sharing"
-	"settle.example/settle/app/ui/smallscheme"
+	"settle.example/settle/app/screen/smallscheme"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/internal/test/expect"
 )

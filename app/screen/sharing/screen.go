@@ -11,10 +11,12 @@ import (
 
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
+	"settle.example/settle/app/ui/forms"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/computer"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/query"
 )
 
 type screen struct {
@@ -117,7 +119,7 @@ func (s State) waits() string {
 	switch {
 	case s.Fault != "":
 		return "Your work is saved on this computer. " + s.Advice
-	case s.Reached != "" && s.Route == computer.Hand:
+	case s.Reached != "" && s.Route == computer.ByHand:
 		return "Your work is saved on this computer. " + computer.UntilFileReturns
 	case s.Reached != "" && s.Stale != "":
 		return "Your work is saved on this computer, but nothing has come from colleagues for over a working day. " + s.Route.CatchUp()
@@ -132,7 +134,7 @@ func (s State) waits() string {
 		return xwidget.CountOf(s.Waits, "change was", "changes were") + " not shared. Other computers no longer accept changes from this one. " +
 			"Your work is kept, and will be shared if you join again."
 	case s.Photos > 0:
-		return members.OnlyHere(s.Waits, s.Photos) + ". Settle is waiting for another computer to confirm that it has a " +
+		return computer.OnlyHere(s.Waits, s.Photos) + ". Settle is waiting for another computer to confirm that it has a " +
 			"copy. You will not lose anything if you close Settle."
 	case s.Waits > 0 && s.Coming > 0:
 		return xwidget.CountOf(s.Waits, "change is", "changes are") + " waiting to be shared. Settle is receiving " +
@@ -144,7 +146,7 @@ func (s State) waits() string {
 		return xwidget.FormatCount(s.Waits) + " changes will be shared when Settle connects to another computer. " +
 			"They are saved here and will not be lost if you close Settle."
 	case s.ForNode > 0:
-		return members.PhotosOnTheirWay(s.ForNode) + ". Keep Settle open and connected, so that other people can see every photo."
+		return computer.PhotosOnTheirWay(s.ForNode) + ". Keep Settle open and connected, so that other people can see every photo."
 	case s.Coming > 0:
 		return "Settle is receiving " + xwidget.CountOf(s.Coming, "change", "changes") + " from other computers."
 	}
@@ -226,7 +228,7 @@ func (s *screen) newKey() {
 		Verb: "Create a new key",
 	}, func() {
 		said := ""
-		ui.Long(s.desk, "Creating a new key", func(ctx context.Context, _ func(int, int)) (err error) {
+		ui.RunLong(s.desk, "Creating a new key", func(ctx context.Context, _ func(int, int)) (err error) {
 			said, err = s.network.NewKey(ctx)
 			return err
 		}, func() {
@@ -234,4 +236,11 @@ func (s *screen) newKey() {
 			s.load()
 		})
 	})
+}
+
+// Data is what the page reads of the marketplace.
+type Data interface {
+	forms.FolderSource
+	Audit(ctx context.Context) ([]query.AuditRow, error)
+	Bookings(ctx context.Context, f bookings.BookingFilter) ([]bookings.BookingRow, error)
 }

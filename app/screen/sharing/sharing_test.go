@@ -10,9 +10,9 @@ import (
 	"fyne.io/fyne/v2/storage"
 
 	"settle.example/settle/app/screen/sharing"
+	"settle.example/settle/app/screen/smallscheme"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/forms"
-	"settle.example/settle/app/ui/smallscheme"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
@@ -72,7 +72,7 @@ func (n *network) Import(_ context.Context, file string, _ func(int, int)) (stri
 // source is a real store, with a stand-in for the shared folder.
 type source struct {
 	*sqlite.Store
-	folder     forms.State
+	folder     forms.FolderState
 	auditError error
 }
 
@@ -83,7 +83,7 @@ func (s *source) Audit(ctx context.Context) ([]query.AuditRow, error) {
 	return s.Store.Audit(ctx)
 }
 
-func (s *source) SharedFolder(context.Context) (forms.State, error) { return s.folder, nil }
+func (s *source) SharedFolder(context.Context) (forms.FolderState, error) { return s.folder, nil }
 
 func (s *source) UseFolder(_ context.Context, path string, _ bool) (string, error) {
 	s.folder.Path = path
@@ -91,7 +91,7 @@ func (s *source) UseFolder(_ context.Context, path string, _ bool) (string, erro
 }
 
 func (s *source) StopFolder(context.Context) error {
-	s.folder = forms.State{}
+	s.folder = forms.FolderState{}
 	return nil
 }
 

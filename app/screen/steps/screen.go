@@ -228,7 +228,7 @@ func (s *screen) save() {
 
 func (s *screen) export() {
 	steps := s.draft
-	file := ui.File{Title: "Export the steps", Name: "steps-" + cmp.Or(s.saved.Org, "system") + ".xlsx", What: "The list of steps"}
+	file := ui.FileToSave{Title: "Export the steps", Name: "steps-" + cmp.Or(s.saved.Org, "system") + ".xlsx", What: "The list of steps"}
 	file.Save(s.desk, func(ctx context.Context, path string) error {
 		return ui.WriteWhole(ctx, path, file.What, intake.StepsAs(path, steps))
 	})
@@ -246,7 +246,7 @@ func (s *screen) read(path string) {
 	var steps arrivals.Template
 	var notes []string
 	saved, ref := s.saved, s.desk.Reference()
-	ui.Long(s.desk, "Reading "+filepath.Base(path), func(context.Context, func(int, int)) (err error) {
+	ui.RunLong(s.desk, "Reading "+filepath.Base(path), func(context.Context, func(int, int)) (err error) {
 		steps, notes, err = intake.ReadSteps(path, saved, ref)
 		return err
 	}, func() {

@@ -21,7 +21,7 @@ type BundleExportCmd struct {
 
 // Run saves it.
 func (c *BundleExportCmd) Run(e *cli.Env) error {
-	return e.With(func(s *sqlite.Store, _ command.Me) error {
+	return e.WithStore(func(s *sqlite.Store, _ command.Me) error {
 		o := replication.Exporting{NoPhotos: !c.Photos, Replace: c.Replace}
 		if c.Since != "" {
 			theirs, err := replication.Inspect(e.Ctx, s, c.Since, nil)
@@ -46,9 +46,9 @@ func (c *BundleExportCmd) Run(e *cli.Env) error {
 			Entries uint64 `json:"entries"`
 			Photos  int    `json:"photos"`
 		}{c.File, saved.Entries, saved.Photos}, func(p *cli.Paper) {
-			p.F("The transfer file %s contains %s. Only computers that have joined this system can open it.\n", cli.Line(c.File), EntriesAndPhotos(int(saved.Entries), saved.Photos))
+			p.Printf("The transfer file %s contains %s. Only computers that have joined this system can open it.\n", cli.OneLine(c.File), EntriesAndPhotos(int(saved.Entries), saved.Photos))
 			if c.For != "" {
-				p.F("The person you invited can also open it.\n")
+				p.Printf("The person you invited can also open it.\n")
 			}
 		})
 	})
@@ -76,8 +76,8 @@ type importedOut struct {
 
 // Run imports it.
 func (c *BundleImportCmd) Run(e *cli.Env) error {
-	return e.With(func(s *sqlite.Store, _ command.Me) error {
-		_, waited, err := replication.Waits(e.Ctx, s)
+	return e.WithStore(func(s *sqlite.Store, _ command.Me) error {
+		_, waited, err := replication.WaitsToJoin(e.Ctx, s)
 		if err != nil {
 			return err
 		}
@@ -85,15 +85,15 @@ func (c *BundleImportCmd) Run(e *cli.Env) error {
 		if err != nil {
 			return err
 		}
-		_, waits, err := replication.Waits(e.Ctx, s)
+		_, waits, err := replication.WaitsToJoin(e.Ctx, s)
 		if err == nil && waited && !waits {
-			err = replication.Joined(e.Ctx, s)
+			err = replication.FinishJoining(e.Ctx, s)
 		}
 		if err != nil {
 			return err
 		}
 		out := importedOut{
-			core.DeviceID(done.From).String(), cli.Instant(core.InstantOf(done.Made)), done.Entries, done.Photos,
+			core.DeviceID(done.From).String(), cli.InstantText(core.InstantOf(done.Made)), done.Entries, done.Photos,
 			done.New, done.NewPhotos, done.NewParts, done.New+done.NewPhotos+done.NewParts+done.Faults+done.Forks+done.Gaps == 0 && !done.GaveWay, done.Faults, done.Forks, !waits,
 		}
 		if err := e.Answer(out, func(p *cli.Paper) { out.show(p) }); err != nil {
@@ -105,10 +105,10 @@ func (c *BundleImportCmd) Run(e *cli.Env) error {
 			}
 		}
 		if done.Removed {
-			e.Say("%s", computer.FromRemoved)
+			e.Say("%s", computer.FileFromRemoved)
 		}
 		if done.IsOutdated() {
-			e.Say("%s", computer.FromOutdated)
+			e.Say("%s", computer.FileFromOutdated)
 		}
 		if out.Copied > 0 {
 			e.Say("The transfer file shows that the data folder on %s has been copied. "+
@@ -137,12 +137,12 @@ func (c *BundleImportCmd) Run(e *cli.Env) error {
 func (i *importedOut) show(p *cli.Paper) {
 	switch {
 	case i.Known:
-		p.F("This computer already has everything in the transfer file. Nothing has changed.\n")
+		p.Printf("This computer already has everything in the transfer file. Nothing has changed.\n")
 	case i.New+i.NewPhotos > 0:
-		p.F("Imported %s. The transfer file contains %s in total.\n",
+		p.Printf("Imported %s. The transfer file contains %s in total.\n",
 			EntriesAndPhotos(i.New, i.NewPhotos), EntriesAndPhotos(int(i.Entries), i.Photos))
 	case i.NewParts > 0:
-		p.F("Imported details that were missing from %s.\n", plural.Count(i.NewParts, "change", "changes"))
+		p.Printf("Imported details that were missing from %s.\n", plural.Count(i.NewParts, "change", "changes"))
 	}
 }
 

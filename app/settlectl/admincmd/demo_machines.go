@@ -38,9 +38,9 @@ type shared struct {
 	Again    time.Duration // time to converge
 }
 
-// share connects the computers of the demo's founder, host and lead. The lead books the host's room while the founder
+// shareDemoBooking connects the computers of the demo's founder, host and lead. The lead books the host's room while the founder
 // is offline. Then all three converge.
-func share(e *cli.Env, first *sqlite.Store, me command.Me, dir string) (out shared, err error) {
+func shareDemoBooking(e *cli.Env, first *sqlite.Store, me command.Me, dir string) (out shared, err error) {
 	a := &machine{name: me.Name, org: me.OrgName, folder: dir, store: first}
 	out.Machines = []*machine{a}
 	defer func() {
@@ -65,7 +65,7 @@ func share(e *cli.Env, first *sqlite.Store, me command.Me, dir string) (out shar
 	if err := lead.connect(e.Ctx, host.at()); err != nil {
 		return out, err
 	}
-	if err := book(e, host, lead, &out); err != nil {
+	if err := bookInDemo(e, host, lead, &out); err != nil {
 		return out, err
 	}
 	// Meanwhile the offline computer keeps working.
@@ -123,8 +123,8 @@ func openMachine(e *cli.Env, folder string) (*machine, error) {
 	return &machine{name: me.Name, org: me.OrgName, folder: folder, store: store}, nil
 }
 
-// book completes a booking of the host's room between the two computers.
-func book(e *cli.Env, host, lead *machine, out *shared) error {
+// bookInDemo completes a booking of the host's room between the two computers.
+func bookInDemo(e *cli.Env, host, lead *machine, out *shared) error {
 	rooms, err := host.store.Rooms(e.Ctx, rooms.RoomFilter{Mine: true})
 	if err != nil {
 		return err
@@ -145,21 +145,21 @@ func book(e *cli.Env, host, lead *machine, out *shared) error {
 		return err
 	}
 	out.Booking = asked.Began[0]
-	if err := untilState(e, host, out.Booking, core.StateRequested); err != nil {
+	if err := waitForState(e, host, out.Booking, core.StateRequested); err != nil {
 		return err
 	}
 	if _, err := host.store.Do(e.Ctx, bookings.AcceptBooking{Booking: out.Booking}); err != nil {
 		return err
 	}
-	if err := untilState(e, lead, out.Booking, core.StateAccepted); err != nil {
+	if err := waitForState(e, lead, out.Booking, core.StateAccepted); err != nil {
 		return err
 	}
 	_, err = lead.store.Do(e.Ctx, bookings.ConfirmBooking{Booking: out.Booking})
 	return err
 }
 
-func untilState(e *cli.Env, at *machine, booking core.ID, state core.BookingState) error {
-	return until(e, func() (bool, error) {
+func waitForState(e *cli.Env, at *machine, booking core.ID, state core.BookingState) error {
+	return waitUntil(e, func() (bool, error) {
 		b, err := at.store.BookingDetail(e.Ctx, booking)
 		return err == nil && b.State == state, unlessMissing(err)
 	})
@@ -175,7 +175,7 @@ func unlessMissing(err error) error {
 
 // allEqual waits until all stores converge, and returns their digest.
 func allEqual(e *cli.Env, all ...*machine) (digest string, err error) {
-	err = until(e, func() (bool, error) {
+	err = waitUntil(e, func() (bool, error) {
 		for i, m := range all {
 			d, err := m.store.Digest(e.Ctx)
 			if err != nil {
@@ -196,8 +196,8 @@ func allEqual(e *cli.Env, all ...*machine) (digest string, err error) {
 // demoTimeout limits each wait of the demo.
 const demoTimeout = time.Minute
 
-// until polls until the condition is true.
-func until(e *cli.Env, holds func() (bool, error)) error {
+// waitUntil polls until the condition is true.
+func waitUntil(e *cli.Env, holds func() (bool, error)) error {
 	deadline := time.NewTimer(demoTimeout)
 	defer deadline.Stop()
 	tick := time.NewTicker(pollInterval / 5)

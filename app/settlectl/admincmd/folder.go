@@ -35,17 +35,17 @@ func folderOutOf(r folder.Report) folderOut {
 
 // Run chooses it and makes a first pass.
 func (c *FolderUseCmd) Run(e *cli.Env) error {
-	return e.With(func(s *sqlite.Store, _ command.Me) error {
+	return e.WithStore(func(s *sqlite.Store, _ command.Me) error {
 		report, err := replication.SharedFolder(s, nil).Use(e.Ctx, c.Path, c.New)
 		if errors.Is(err, computer.ErrUnfamiliarFolder) {
-			return core.Errorf(core.Refused, "%s To use it anyway, add --new.", cli.Line(core.Sentence(err)))
+			return core.Errorf(core.Refused, "%s To use it anyway, add --new.", cli.OneLine(core.Sentence(err)))
 		}
 		if err != nil {
 			return err
 		}
 		if err := e.Answer(folderOutOf(report), func(p *cli.Paper) {
-			p.F("This computer now uses the shared folder %s. %s\n", cli.Line(report.Path), report.Company())
-			p.F("Settle checks it while the window or settlectl node is running. Otherwise, run settlectl sync --once.\n")
+			p.Printf("This computer now uses the shared folder %s. %s\n", cli.OneLine(report.Path), report.Company())
+			p.Printf("Settle checks it while the window or settlectl node is running. Otherwise, run settlectl sync --once.\n")
 		}); err != nil {
 			return err
 		}
@@ -58,12 +58,12 @@ type FolderStopCmd struct{}
 
 // Run stops.
 func (c *FolderStopCmd) Run(e *cli.Env) error {
-	return e.With(func(s *sqlite.Store, _ command.Me) error {
+	return e.WithStore(func(s *sqlite.Store, _ command.Me) error {
 		if err := replication.SharedFolder(s, nil).Stop(e.Ctx); err != nil {
 			return err
 		}
 		return e.Answer(folderOut{}, func(p *cli.Paper) {
-			p.F("This computer is not using a shared folder now. Nothing has been deleted.\n")
+			p.Printf("This computer is not using a shared folder now. Nothing has been deleted.\n")
 		})
 	})
 }
@@ -74,7 +74,7 @@ func sayProblems(e *cli.Env, r folder.Report) error {
 			plural.Count(r.Skipped, "file in the shared folder is", "files in the shared folder are"))
 	}
 	if r.Problem != "" {
-		e.Say("%s", cli.Line(r.Problem))
+		e.Say("%s", cli.OneLine(r.Problem))
 	}
 	if r.Failed {
 		return cli.ErrReported
@@ -86,7 +86,7 @@ func sayProblems(e *cli.Env, r folder.Report) error {
 func askForFolder(e *cli.Env, s *sqlite.Store) error {
 	name, err := s.Setting(e.Ctx, computer.SettingFolderAsked)
 	if name != "" {
-		e.Say("Your colleagues share changes through a folder called “%s”. To use it, run settlectl folder use PATH.", cli.Line(name))
+		e.Say("Your colleagues share changes through a folder called “%s”. To use it, run settlectl folder use PATH.", cli.OneLine(name))
 	}
 	return err
 }
@@ -107,7 +107,7 @@ func catchUpWithFolder(e *cli.Env, s *sqlite.Store, o replication.Options, timeo
 	var linked replication.Status
 	inStep := false
 	if len(known)+len(o.Peers) > 0 {
-		if linked, inStep, err = once(e, s, o, min(timeout, networkBesideFolder)); err != nil {
+		if linked, inStep, err = syncOnce(e, s, o, min(timeout, networkBesideFolder)); err != nil {
 			return err
 		}
 	}
@@ -117,7 +117,7 @@ func catchUpWithFolder(e *cli.Env, s *sqlite.Store, o replication.Options, timeo
 		err = printYield(e, s)
 	}
 	if err == nil && linked.Linked() > 0 {
-		linked, inStep, err = once(e, s, o, timeout)
+		linked, inStep, err = syncOnce(e, s, o, timeout)
 	}
 	if err != nil {
 		return err
@@ -130,7 +130,7 @@ func printPass(e *cli.Env, s *sqlite.Store, report folder.Report, out syncOut, b
 	if err != nil {
 		return err
 	}
-	status, err := replication.Now(e.Ctx, s)
+	status, err := replication.CurrentStatus(e.Ctx, s)
 	if err != nil {
 		return err
 	}
@@ -144,12 +144,12 @@ func printPass(e *cli.Env, s *sqlite.Store, report folder.Report, out syncOut, b
 		syncOut
 		Folder folderOut `json:"folder"`
 	}{out, folderOutOf(report)}, func(p *cli.Paper) {
-		p.F("This computer has %s in total (%d new).\n", plural.Of(int(out.Entries), "change"), out.New)
+		p.Printf("This computer has %s in total (%d new).\n", plural.Of(int(out.Entries), "change"), out.New)
 		if out.InStep {
-			p.F("It is up to date with %s over the network.\n", plural.Of(out.Peers, "other computer"))
+			p.Printf("It is up to date with %s over the network.\n", plural.Of(out.Peers, "other computer"))
 		}
 		if !report.Failed {
-			p.F("Settle has saved a file in the shared folder. %s\n", cmp.Or(standing.Reached(), report.Company()))
+			p.Printf("Settle has saved a file in the shared folder. %s\n", cmp.Or(standing.Reached(), report.Company()))
 		}
 	}); err != nil {
 		return err

@@ -51,7 +51,7 @@ func (c *InviteCmd) Run(e *cli.Env) error {
 	if err := c.check(); err != nil {
 		return err
 	}
-	return e.With(func(s *sqlite.Store, me command.Me) error {
+	return e.WithStore(func(s *sqlite.Store, me command.Me) error {
 		command := members.InvitePerson{Name: c.Person, Org: string(c.Org), Roles: c.Roles, Found: c.Found}
 		if c.Days > 0 {
 			command.Until = core.InstantOf(e.Time().AddDate(0, 0, c.Days))
@@ -82,21 +82,21 @@ func (c *InviteCmd) Run(e *cli.Env) error {
 		}
 		person, ref := command.Person, core.Ref{Device: core.DeviceID(i.Inviter), Seq: i.Seq}
 		if person.IsZero() {
-			if person, err = invited(e, s, ref); err != nil {
+			if person, err = invitedPerson(e, s, ref); err != nil {
 				return err
 			}
 		}
 		if err := warnOfAccess(e, s, me, command, person); err != nil {
 			return err
 		}
-		notice, err := safety.Read(e.Ctx, s, safety.ForMember, person)
+		notice, err := safety.Read(e.Ctx, s, safety.CopyNoticeForMember, person)
 		if err != nil {
 			return err
 		}
 		if notice.Question != "" {
-			e.Say("%s", cli.Line(notice.String()))
+			e.Say("%s", cli.OneLine(notice.String()))
 		}
-		out := invitationOut{core.SubjectOf(ref).String(), person.String(), i.Person, c.Out, code, cli.Instant(command.Until), []string{}}
+		out := invitationOut{core.SubjectOf(ref).String(), person.String(), i.Person, c.Out, code, cli.InstantText(command.Until), []string{}}
 		for _, a := range i.Addresses {
 			out.Addresses = append(out.Addresses, a.HostPort)
 		}
@@ -109,7 +109,7 @@ func (c *InviteCmd) Run(e *cli.Env) error {
 		}
 		if unwritten != nil {
 			out.File = ""
-			e.Say("The file %s could not be saved because %s. Give the person the invitation code instead.", cli.Line(c.Out), writeFailure(unwritten))
+			e.Say("The file %s could not be saved because %s. Give the person the invitation code instead.", cli.OneLine(c.Out), writeFailure(unwritten))
 		}
 		if err := e.Answer(out, func(p *cli.Paper) { c.show(p, &out, command.Until) }); err != nil || unwritten == nil {
 			return err
@@ -145,8 +145,8 @@ func warnStillLost(e *cli.Env, s *sqlite.Store, person core.ID) error {
 	return err
 }
 
-// invited finds the invitee, and warns if they were invited before.
-func invited(e *cli.Env, s *sqlite.Store, ref core.Ref) (core.ID, error) {
+// invitedPerson finds the invitee, and warns if they were invited before.
+func invitedPerson(e *cli.Env, s *sqlite.Store, ref core.Ref) (core.ID, error) {
 	person := core.PersonOf(ref)
 	all, err := s.Invitations(e.Ctx)
 	for _, i := range all {
@@ -154,7 +154,7 @@ func invited(e *cli.Env, s *sqlite.Store, ref core.Ref) (core.ID, error) {
 			continue
 		}
 		if i.Person != person {
-			e.Say("%s has already been invited but has not joined. This invitation replaces the earlier one.", cli.Line(i.Name))
+			e.Say("%s has already been invited but has not joined. This invitation replaces the earlier one.", cli.OneLine(i.Name))
 		}
 		return i.Person, err
 	}
@@ -173,11 +173,11 @@ func (c *InviteCmd) check() error {
 		return cli.UsageError{Err: errors.New("--days must be from 0 to 366")}
 	}
 	if _, err := os.Lstat(c.Out); err == nil {
-		return core.Errorf(core.Refused, "The file %s already exists. Choose another name.", cli.Line(c.Out))
+		return core.Errorf(core.Refused, "The file %s already exists. Choose another name.", cli.OneLine(c.Out))
 	}
 	if info, err := os.Stat(filepath.Dir(c.Out)); err != nil || !info.IsDir() {
 		return core.Errorf(core.Invalid, "The folder for %s does not exist. Create the folder first, or "+
-			"choose another location.", cli.Line(c.Out))
+			"choose another location.", cli.OneLine(c.Out))
 	}
 	return nil
 }
@@ -210,7 +210,7 @@ func (c *InviteCmd) addresses(e *cli.Env, s *sqlite.Store) ([]identity.Address, 
 	if len(all) > 0 {
 		return all, nil
 	}
-	return replication.Nodes(e.Ctx, s, e.Time())
+	return replication.NodeAddresses(e.Ctx, s, e.Time())
 }
 
 // show tells people what to do with it.
@@ -220,16 +220,16 @@ func (c *InviteCmd) show(p *cli.Paper, out *invitationOut, until core.Instant) {
 		once = "The invitation can only be used once. It expires on " + until.String() + "."
 	}
 	if out.File != "" {
-		p.F("The invitation for %s has been saved as %s. Do not give it to anyone else, because anyone who has it can join "+
-			"as this person. %s\n", cli.Line(out.Name), cli.Line(out.File), once)
-		p.F("If their computer can connect to another, they can enter this code instead of using the file:\n\n")
+		p.Printf("The invitation for %s has been saved as %s. Do not give it to anyone else, because anyone who has it can join "+
+			"as this person. %s\n", cli.OneLine(out.Name), cli.OneLine(out.File), once)
+		p.Printf("If their computer can connect to another, they can enter this code instead of using the file:\n\n")
 	} else {
-		p.F("%s can enter this code to join. Do not give it to anyone else, because anyone who has it can join as this "+
-			"person. %s\n\n", cli.Line(out.Name), once)
+		p.Printf("%s can enter this code to join. Do not give it to anyone else, because anyone who has it can join as this "+
+			"person. %s\n\n", cli.OneLine(out.Name), once)
 	}
-	p.F("%s\n", identity.GroupCode(out.Code))
+	p.Printf("%s\n", identity.GroupCode(out.Code))
 	if len(out.Addresses) == 0 && !c.Records {
-		p.F("\nThis invitation does not include a network address. The person can join over the local network or by using a " +
+		p.Printf("\nThis invitation does not include a network address. The person can join over the local network or by using a " +
 			"transfer file. To add an address, invite them again with --address.\n")
 	}
 	if !c.QR {
@@ -240,5 +240,5 @@ func (c *InviteCmd) show(p *cli.Paper, out *invitationOut, until core.Instant) {
 		p.Err = errors.Join(p.Err, err)
 		return
 	}
-	p.F("\n%s", q.ToSmallString(false))
+	p.Printf("\n%s", q.ToSmallString(false))
 }

@@ -87,7 +87,7 @@ type mailDomainsCmd struct {
 
 // Run shows or changes them.
 func (c *mailDomainsCmd) Run(e *cli.Env) error {
-	return e.With(func(s *sqlite.Store, me command.Me) error {
+	return e.WithStore(func(s *sqlite.Store, me command.Me) error {
 		org := cmp.Or(string(c.Org), me.Org)
 		if c.Set != "" || c.Off {
 			if _, err := e.Do(s, members.SetMailDomains{Org: org, Domains: c.Set}); err != nil {
@@ -104,8 +104,8 @@ func (c *mailDomainsCmd) Run(e *cli.Env) error {
 		return e.Answer(struct {
 			Org     string   `json:"org"`
 			Domains []string `json:"domains"`
-		}{org, cli.List(allowed.Domains)}, func(p *cli.Paper) {
-			p.F("Work email domains: %s\n%s\n", cli.Line(cmp.Or(strings.Join(allowed.Domains, ", "), "none, so emails do not name guests")),
+		}{org, cli.OrEmpty(allowed.Domains)}, func(p *cli.Paper) {
+			p.Printf("Work email domains: %s\n%s\n", cli.OneLine(cmp.Or(strings.Join(allowed.Domains, ", "), "none, so emails do not name guests")),
 				members.MailDomainsAdvice)
 		})
 	})
@@ -141,33 +141,6 @@ func (c *mailTestCmd) Run(e *cli.Env) error {
 	return e.Answer(struct {
 		To string `json:"to"`
 	}{to}, func(p *cli.Paper) {
-		p.F("The mail server has accepted the test email. Check that it arrives at %s.\n", to)
-	})
-}
-
-type memberNodeCmd struct {
-	Device string `arg:"" help:"The ID of the computer, from settlectl members. You can enter just the first 6 characters."`
-	Stop   bool   `help:"Stop using this computer as the trust's always-on computer. It will continue to manage its existing calendars and offers."`
-}
-
-// Run names the node.
-func (c *memberNodeCmd) Run(e *cli.Env) error {
-	return e.With(func(s *sqlite.Store, _ command.Me) error {
-		device, err := e.Device(s, c.Device)
-		if err == nil {
-			_, err = e.Do(s, members.NameNode{Device: device, Stop: c.Stop})
-		}
-		if err != nil {
-			return err
-		}
-		said := "now manages the trust’s calendars and offers, so keep it running. " +
-			"If you run it with --smtp, it will also send the trust’s emails"
-		if c.Stop {
-			said = "is no longer the trust’s always-on computer, so it will not send emails"
-		}
-		return e.Answer(struct {
-			Device string `json:"device"`
-			Named  bool   `json:"named"`
-		}{device.String(), !c.Stop}, func(p *cli.Paper) { p.F("Computer %s %s.\n", device.String()[:cli.ShortDigits], said) })
+		p.Printf("The mail server has accepted the test email. Check that it arrives at %s.\n", to)
 	})
 }

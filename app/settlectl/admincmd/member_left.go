@@ -5,7 +5,6 @@ import (
 	"strings"
 
 	"settle.example/settle/app/settlectl/cli"
-	"settle.example/settle/app/settlectl/safetycmd"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/computer"
 	"settle.example/settle/marketplace/core"
@@ -36,7 +35,7 @@ type leftOut struct {
 
 // Run prints the plan, and carries it out.
 func (c *memberLeftCmd) Run(e *cli.Env) error {
-	return e.With(func(s *sqlite.Store, _ command.Me) (err error) {
+	return e.WithStore(func(s *sqlite.Store, _ command.Me) (err error) {
 		leave := leaver.Leave{Phone: c.Phone}
 		if leave.Person, err = e.Person(s, c.Person); err != nil {
 			return err
@@ -56,9 +55,9 @@ func (c *memberLeftCmd) Run(e *cli.Env) error {
 			if _, err := s.Do(e.Ctx, leave); err != nil {
 				return err
 			}
-			safetycmd.RemindOfFolder(e, s, computer.RemoveFolderAccess)
+			cli.RemindOfFolder(e, s, computer.RemoveFolderAccess)
 		}
-		out := leftOut{leave.Person.String(), plan.Name, cli.IdText(leave.Successor), cli.List(plan.Steps), cli.List(plan.Warnings), c.DryRun}
+		out := leftOut{leave.Person.String(), plan.Name, cli.IDText(leave.Successor), cli.OrEmpty(plan.Steps), cli.OrEmpty(plan.Warnings), c.DryRun}
 		return e.Answer(out, out.show)
 	})
 }
@@ -66,17 +65,17 @@ func (c *memberLeftCmd) Run(e *cli.Env) error {
 func (o *leftOut) show(p *cli.Paper) {
 	switch {
 	case len(o.Steps) == 0:
-		p.F("Settle has already recorded that %s has left. Nothing has changed.\n", cli.Line(o.Name))
+		p.Printf("Settle has already recorded that %s has left. Nothing has changed.\n", cli.OneLine(o.Name))
 	case o.DryRun:
-		p.F("Nothing has been saved. This is what will happen if you record that %s has left.\n", cli.Line(o.Name))
+		p.Printf("Nothing has been saved. This is what will happen if you record that %s has left.\n", cli.OneLine(o.Name))
 	default:
-		p.F("You have recorded that %s has left.\n", cli.Line(o.Name))
+		p.Printf("You have recorded that %s has left.\n", cli.OneLine(o.Name))
 	}
 	for _, step := range o.Steps {
-		p.F("- %s\n", cli.Line(step))
+		p.Printf("- %s\n", cli.OneLine(step))
 	}
 	for _, warning := range o.Warnings {
-		p.F("Note: %s\n", cli.Line(warning))
+		p.Printf("Note: %s\n", cli.OneLine(warning))
 	}
 }
 
@@ -88,7 +87,7 @@ func suggestSuccessors(e *cli.Env, s *sqlite.Store, person core.ID) {
 	var names []string
 	for _, r := range rows {
 		if len(names) < shown && slices.Contains(choices.Successors, r.Person.ID) {
-			names = append(names, cli.Short(r.Person.ID)+" ("+cli.Line(r.Name)+")")
+			names = append(names, cli.ShortID(r.Person.ID)+" ("+cli.OneLine(r.Name)+")")
 		}
 	}
 	if names != nil {
@@ -101,7 +100,7 @@ func adviseOnLeaver(e *cli.Env, r *query.MemberRow) {
 	active := slices.ContainsFunc(r.Devices, func(d core.Device) bool { return !d.Revoked })
 	if !active && r.Person.Roles.Has(core.RoleLead|core.RoleCoordinator) {
 		e.Say("That was %s’s last computer. If they have left, hand over their work by running: "+
-			"settlectl member left %s --successor PERSON", cli.Line(r.Name), cli.Short(r.Person.ID))
+			"settlectl member left %s --successor PERSON", cli.OneLine(r.Name), cli.ShortID(r.Person.ID))
 	}
 }
 
@@ -109,16 +108,16 @@ func adviseOnLeaver(e *cli.Env, r *query.MemberRow) {
 func warnOfAccess(e *cli.Env, s *sqlite.Store, me command.Me, c members.InvitePerson, invited core.ID) error {
 	rows, err := s.Members(e.Ctx)
 	for _, r := range rows {
-		if advice := command.AccessAdvice(me.Roles, r.Person.Roles); r.Person.ID == invited && advice != "" {
+		if advice := members.AccessAdvice(me.Roles, r.Person.Roles); r.Person.ID == invited && advice != "" {
 			e.Say("%s", advice)
 		}
 		switch {
 		case r.Person.ID == c.Person && !r.This:
 			e.Say("This invitation gives access as %s (%s; %s). Before you send it, check that it was really them who asked. "+
-				"Phone them on a number that you already have.", cli.Line(r.Name), r.Person.Org, strings.Join(r.Person.Roles.Names(), ", "))
+				"Phone them on a number that you already have.", cli.OneLine(r.Name), r.Person.Org, strings.Join(r.Person.Roles.Names(), ", "))
 		case c.Person.IsZero() && r.Person.ID != invited && r.Person.Org == c.Org && strings.EqualFold(r.Name, strings.TrimSpace(c.Name)):
 			e.Say("There is already a member called %s at %s, and this invitation adds a second one. If they are the same person, run: "+
-				"settlectl member left %s. Then invite them with --for %s.", cli.Line(r.Name), r.Person.Org, cli.Short(invited), cli.Short(r.Person.ID))
+				"settlectl member left %s. Then invite them with --for %s.", cli.OneLine(r.Name), r.Person.Org, cli.ShortID(invited), cli.ShortID(r.Person.ID))
 		}
 	}
 	return err

@@ -2,7 +2,6 @@ package admincmd
 
 import (
 	"settle.example/settle/app/settlectl/cli"
-	"settle.example/settle/app/settlectl/guestcmd"
 	"settle.example/settle/internal/written"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
@@ -20,28 +19,28 @@ type memberMergeCmd struct {
 
 // Run merges them, and lists the rooms that may be the same.
 func (c *memberMergeCmd) Run(e *cli.Env) error {
-	return e.With(func(s *sqlite.Store, _ command.Me) error {
-		keep, err := anyRecord(e, s, c.Keep)
+	return e.WithStore(func(s *sqlite.Store, _ command.Me) error {
+		keep, err := findPersonOrDuplicate(e, s, c.Keep)
 		if err != nil {
 			return err
 		}
-		duplicate, err := anyRecord(e, s, c.Duplicate)
+		duplicate, err := findPersonOrDuplicate(e, s, c.Duplicate)
 		if err != nil {
 			return err
 		}
-		var choices written.Choices
+		var choices written.MergeChoices
 		if _, err := e.Do(s, merge.Merge{Keep: keep, Duplicate: duplicate, Choices: &choices}); err != nil {
 			return err
 		}
-		guestcmd.NameDropped(e, &choices)
+		cli.WarnOfDroppedValues(e, &choices)
 		return showSameBeds(e, s, keep, func(p *cli.Paper) {
-			p.F("The records have been merged. To undo this: settlectl member separate %s\n", cli.Short(duplicate))
+			p.Printf("The records have been merged. To undo this: settlectl member separate %s\n", cli.ShortID(duplicate))
 		})
 	})
 }
 
-// anyRecord is [cli.Env.Person], but also finds records that have been merged into another.
-func anyRecord(e *cli.Env, s *sqlite.Store, typed string) (core.ID, error) {
+// findPersonOrDuplicate is [cli.Env.Person], but also finds records that have been merged into another.
+func findPersonOrDuplicate(e *cli.Env, s *sqlite.Store, typed string) (core.ID, error) {
 	return cli.Pick("a person", typed, func(offset int) (all []core.ID, _ error) {
 		if offset > 0 { // they come all at once
 			return nil, nil
@@ -80,8 +79,8 @@ func showSameBeds(e *cli.Env, s *sqlite.Store, person core.ID, first func(*cli.P
 	return e.Answer(out, func(p *cli.Paper) {
 		first(p)
 		for _, x := range pairs {
-			p.F("“%s” and “%s” are both in %s, and may be the same bed.\n", cli.Line(x.Own.Title), cli.Line(x.Other.Title), x.Own.Outcode)
-			p.F("    If they are, keep one: settlectl member same-bed %s %s\n", cli.Short(x.Own.Room), cli.Short(x.Other.Room))
+			p.Printf("“%s” and “%s” are both in %s, and may be the same bed.\n", cli.OneLine(x.Own.Title), cli.OneLine(x.Other.Title), x.Own.Outcode)
+			p.Printf("    If they are, keep one: settlectl member same-bed %s %s\n", cli.ShortID(x.Own.Room), cli.ShortID(x.Other.Room))
 		}
 	})
 }
@@ -93,7 +92,7 @@ type memberSeparateCmd struct {
 
 // Run undoes it.
 func (c *memberSeparateCmd) Run(e *cli.Env) error {
-	record := func(s *sqlite.Store, typed string) (core.ID, error) { return anyRecord(e, s, typed) }
+	record := func(s *sqlite.Store, typed string) (core.ID, error) { return findPersonOrDuplicate(e, s, typed) }
 	return e.WithID(record, c.Duplicate, func(s *sqlite.Store, id core.ID) error {
 		if _, err := e.Do(s, merge.Undo{Duplicate: id}); err != nil {
 			return err
@@ -101,8 +100,8 @@ func (c *memberSeparateCmd) Run(e *cli.Env) error {
 		return e.Answer(struct {
 			Person string `json:"person"`
 		}{id.String()}, func(p *cli.Paper) {
-			p.F("The records are separate again. Check the contact details, checks and rooms of both people.\n")
-			p.F("A listing that was retired or paused as the same bed stays that way. To offer it again: settlectl listing live ROOM\n")
+			p.Printf("The records are separate again. Check the contact details, checks and rooms of both people.\n")
+			p.Printf("A listing that was retired or paused as the same bed stays that way. To offer it again: settlectl listing live ROOM\n")
 		})
 	})
 }
@@ -115,7 +114,7 @@ type memberSameBedCmd struct {
 
 // Run keeps it.
 func (c *memberSameBedCmd) Run(e *cli.Env) error {
-	return e.With(func(s *sqlite.Store, _ command.Me) error {
+	return e.WithStore(func(s *sqlite.Store, _ command.Me) error {
 		keep, err := e.Room(s, c.Keep)
 		if err != nil {
 			return err
@@ -124,17 +123,17 @@ func (c *memberSameBedCmd) Run(e *cli.Env) error {
 		if err != nil {
 			return err
 		}
-		var choices written.Choices
+		var choices written.MergeChoices
 		if _, err := e.Do(s, merge.KeepListing{Keep: keep, Other: other, Choices: &choices}); err != nil {
 			return err
 		}
-		guestcmd.NameDropped(e, &choices)
+		cli.WarnOfDroppedValues(e, &choices)
 		d, err := s.RoomDetail(e.Ctx, keep)
 		if err != nil {
 			return err
 		}
 		return showSameBeds(e, s, d.HostPerson(), func(p *cli.Paper) {
-			p.F("The other listing is no longer offered. Its bookings continue, and those nights are blocked in the listing you kept.\n")
+			p.Printf("The other listing is no longer offered. Its bookings continue, and those nights are blocked in the listing you kept.\n")
 		})
 	})
 }
@@ -156,11 +155,11 @@ func showDuplicates(p *cli.Paper, rows []query.MemberRow) {
 	var cells [][]string
 	for _, r := range rows {
 		for _, d := range r.Duplicates {
-			cells = append(cells, []string{cli.Short(d.Person), cli.Short(r.Person.ID)})
+			cells = append(cells, []string{cli.ShortID(d.Person), cli.ShortID(r.Person.ID)})
 		}
 	}
 	if len(cells) > 0 {
-		p.F("\n")
+		p.Printf("\n")
 		cli.Table(p, "MERGED RECORD|MERGED INTO", cells)
 	}
 }

@@ -4,8 +4,6 @@ import (
 	"strings"
 
 	"settle.example/settle/app/settlectl/cli"
-	"settle.example/settle/app/settlectl/guestcmd"
-	"settle.example/settle/app/settlectl/safetycmd"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/members/profile"
@@ -19,16 +17,16 @@ type memberShowCmd struct {
 }
 
 type memberPageOut struct {
-	Person  string                `json:"person"`
-	Name    string                `json:"name"`
-	Phone   string                `json:"phone,omitempty"`
-	Email   string                `json:"email,omitempty"`
-	Stopped bool                  `json:"stopped,omitempty"`
-	Records []memberRecordOut     `json:"records"`
-	NotSent core.Pence            `json:"not_sent_pence"`
-	Sent    core.Pence            `json:"sent_pence"`
-	Paid    core.Pence            `json:"paid_pence"`
-	History []guestcmd.HistoryOut `json:"history"`
+	Person  string            `json:"person"`
+	Name    string            `json:"name"`
+	Phone   string            `json:"phone,omitempty"`
+	Email   string            `json:"email,omitempty"`
+	Stopped bool              `json:"stopped,omitempty"`
+	Records []memberRecordOut `json:"records"`
+	NotSent core.Pence        `json:"not_sent_pence"`
+	Sent    core.Pence        `json:"sent_pence"`
+	Paid    core.Pence        `json:"paid_pence"`
+	History []cli.HistoryOut  `json:"history"`
 	cli.WarningsOut
 }
 
@@ -41,8 +39,8 @@ type memberRecordOut struct {
 
 // Run shows it.
 func (c *memberShowCmd) Run(e *cli.Env) error {
-	return e.With(func(s *sqlite.Store, _ command.Me) error {
-		id, _, err := safetycmd.DataSubject(e, s, c.Person)
+	return e.WithStore(func(s *sqlite.Store, _ command.Me) error {
+		id, _, err := cli.FindAnyone(e, s, c.Person)
 		if err != nil {
 			var notRoom error
 			if id, notRoom = e.Room(s, c.Person); notRoom != nil {
@@ -55,7 +53,7 @@ func (c *memberShowCmd) Run(e *cli.Env) error {
 		}
 		out := memberPageOut{
 			Person: m.Person.String(), Name: m.Name, Phone: m.Phone, Email: m.Email, Stopped: m.Stopped, Records: []memberRecordOut{},
-			NotSent: m.Rent.Total(payment.NotSent), Sent: m.Rent.Total(payment.Sent), Paid: m.Rent.Total(payment.Paid), History: guestcmd.HistoryOf(m.History),
+			NotSent: m.Rent.Total(payment.NotSent), Sent: m.Rent.Total(payment.Sent), Paid: m.Rent.Total(payment.Paid), History: cli.HistoryOf(m.History),
 		}
 		out.Warnings = m.Warnings.Sentences()
 		var rows [][]string
@@ -63,24 +61,24 @@ func (c *memberShowCmd) Run(e *cli.Env) error {
 			for _, item := range items {
 				item.Detail = strings.Trim(item.Brief+" · "+item.Detail, " ·")
 				out.Records = append(out.Records, memberRecordOut{kind, item.ID.String(), item.Title, item.Detail})
-				rows = append(rows, []string{kind, cli.Short(item.ID), item.Title, item.Detail})
+				rows = append(rows, []string{kind, cli.ShortID(item.ID), item.Title, item.Detail})
 			}
 		}
 		add("booking", m.Guests)
 		add("room", m.Rooms)
 		return e.Answer(out, func(p *cli.Paper) {
 			out.ShowWarnings(p)
-			cli.Lines(p, "Name", m.Name, "Warning", cli.Known(m.Stopped, "Placements are stopped. Settle has not told this person."),
+			cli.Pairs(p, "Name", m.Name, "Warning", cli.If(m.Stopped, "Placements are stopped. Settle has not told this person."),
 				"Approval", m.Approval,
-				"Phone", m.Phone, "Email", m.Email, "Payee reference", cli.Known(m.Hosts, m.Payee), "Rent", m.Rent.Summary())
+				"Phone", m.Phone, "Email", m.Email, "Payee reference", cli.If(m.Hosts, m.Payee), "Rent", m.Rent.Summary())
 			for _, month := range m.Rent.Lines() {
-				p.F("%s\n", month)
+				p.Printf("%s\n", month)
 			}
-			p.F("%s\n", cli.Known(m.Hosts, profile.RentCovers+"\n"))
+			p.Printf("%s\n", cli.If(m.Hosts, profile.RentCovers+"\n"))
 			if len(rows) > 0 {
 				cli.Table(p, "TYPE|ID|NAME|DETAILS", rows)
 			}
-			guestcmd.ShowHistory(p, m.History)
+			cli.ShowHistory(p, m.History)
 		})
 	})
 }

@@ -6,13 +6,9 @@ import (
 	"strings"
 
 	"settle.example/settle/app/settlectl/cli"
-	"settle.example/settle/app/settlectl/guestcmd"
-	"settle.example/settle/app/settlectl/safetycmd"
 	"settle.example/settle/internal/written"
 	"settle.example/settle/marketplace/command"
-	"settle.example/settle/marketplace/computer"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/members/profile"
 	"settle.example/settle/marketplace/query"
 	"settle.example/settle/marketplace/safety"
@@ -67,12 +63,12 @@ type triedOut struct {
 
 // Run lists them.
 func (c *MembersCmd) Run(e *cli.Env) error {
-	guestcmd.CollectLessOften()
-	return e.With(func(s *sqlite.Store, _ command.Me) error { return c.print(e, s) })
+	cli.CollectLessOften()
+	return e.WithStore(func(s *sqlite.Store, _ command.Me) error { return c.print(e, s) })
 }
 
-// envMembers prints all the members.
-func envMembers(e *cli.Env, s *sqlite.Store) error { return new(MembersCmd).print(e, s) }
+// printMembers prints all the members.
+func printMembers(e *cli.Env, s *sqlite.Store) error { return new(MembersCmd).print(e, s) }
 
 func (c *MembersCmd) print(e *cli.Env, s *sqlite.Store) error {
 	rows, err := s.Members(e.Ctx)
@@ -83,7 +79,7 @@ func (c *MembersCmd) print(e *cli.Env, s *sqlite.Store) error {
 	if err != nil {
 		return err
 	}
-	reached, err := profile.Members(e.Ctx, s, c.Text)
+	reached, err := profile.FindMembers(e.Ctx, s, c.Text)
 	if err != nil {
 		return err
 	}
@@ -100,9 +96,9 @@ func (c *MembersCmd) print(e *cli.Env, s *sqlite.Store) error {
 	if err != nil {
 		return err
 	}
-	held := safety.Holders(rows, invitations)
+	held := safety.CopyHolders(rows, invitations)
 	if c.Copies {
-		rows = slices.DeleteFunc(rows, func(r query.MemberRow) bool { return held[r.Person.ID] == safety.Held{} })
+		rows = slices.DeleteFunc(rows, func(r query.MemberRow) bool { return held[r.Person.ID] == safety.CopiesHeld{} })
 	}
 	if err := c.SaveMembers(e, rows); err != nil {
 		return err
@@ -117,20 +113,20 @@ func (c *MembersCmd) print(e *cli.Env, s *sqlite.Store) error {
 	}
 	invited := map[core.ID][]invitedOut{}
 	for _, i := range invitations {
-		out := invitedOut{Invitation: i.ID().String(), State: invitationStates[i.State], By: i.ByName, Until: cli.Instant(i.Until), Devices: []string{}, Again: []triedOut{}}
+		out := invitedOut{Invitation: i.ID().String(), State: invitationStates[i.State], By: i.ByName, Until: cli.InstantText(i.Until), Devices: []string{}, Again: []triedOut{}}
 		for _, id := range i.Uses {
 			out.Devices = append(out.Devices, id.String())
 		}
 		for _, t := range i.Again {
-			out.Again = append(out.Again, triedOut{t.Device.String(), t.From, cli.Instant(t.At)})
+			out.Again = append(out.Again, triedOut{t.Device.String(), t.From, cli.InstantText(t.At)})
 		}
 		invited[i.Person] = append(invited[i.Person], out)
 	}
 	out := []memberOut{}
 	for _, r := range rows {
-		m := memberOut{r.Person.ID.String(), r.Name, r.Person.Org, cli.List(r.Person.Roles.Names()), []deviceOut{}, cli.List(invited[r.Person.ID]), r.This, duplicatesOut(&r)}
+		m := memberOut{r.Person.ID.String(), r.Name, r.Person.Org, cli.OrEmpty(r.Person.Roles.Names()), []deviceOut{}, cli.OrEmpty(invited[r.Person.ID]), r.This, duplicatesOut(&r)}
 		for _, d := range r.Devices {
-			of := deviceOut{Device: d.ID.String(), Here: d.ID == s.Device(), Revoked: d.Revoked, Seen: cli.Instant(seen[d.ID]), Node: named[d.ID]}
+			of := deviceOut{Device: d.ID.String(), Here: d.ID == s.Device(), Revoked: d.Revoked, Seen: cli.InstantText(seen[d.ID]), Node: named[d.ID]}
 			if d.Revoked {
 				of.LastGood = &d.LastGood
 			}
@@ -144,11 +140,11 @@ func (c *MembersCmd) print(e *cli.Env, s *sqlite.Store) error {
 	return e.Answer(out, func(p *cli.Paper) { showMembers(p, out, rows, invitations, seen) })
 }
 
-func showCopies(p *cli.Paper, members []query.MemberRow, held map[core.ID]safety.Held) {
+func showCopies(p *cli.Paper, members []query.MemberRow, held map[core.ID]safety.CopiesHeld) {
 	var rows [][]string
 	for _, m := range members {
 		h := held[m.Person.ID]
-		rows = append(rows, []string{cli.Short(m.Person.ID), m.Name, m.Person.Org, h.Computers(), fmt.Sprint(h.Invitations)})
+		rows = append(rows, []string{cli.ShortID(m.Person.ID), m.Name, m.Person.Org, h.Computers(), fmt.Sprint(h.Invitations)})
 	}
 	cli.Table(p, "PERSON|NAME|ORGANISATION|COMPUTERS|UNUSED INVITATIONS", rows)
 }
@@ -161,7 +157,7 @@ func showMembers(p *cli.Paper, out []memberOut, rows []query.MemberRow, invitati
 		if rows[i].AlwaysOn { // it stays listed, because commands need its ID
 			roles = "(not a person)"
 		}
-		people = append(people, []string{cli.Short(rows[i].Person.ID), m.Name, m.Org, roles, fmt.Sprint(len(m.Devices)), cli.Yes(m.You)})
+		people = append(people, []string{cli.ShortID(rows[i].Person.ID), m.Name, m.Org, roles, fmt.Sprint(len(m.Devices)), cli.YesOrBlank(m.You)})
 		for n, d := range rows[i].Devices {
 			state := "active"
 			switch {
@@ -182,7 +178,7 @@ func showMembers(p *cli.Paper, out []memberOut, rows []query.MemberRow, invitati
 	}
 	for _, i := range invitations {
 		for _, t := range i.Again {
-			tried = append(tried, []string{cli.Short(i.ID()), i.Name, t.Device.String()[:cli.ShortDigits], cli.Line(t.From), t.At.String()})
+			tried = append(tried, []string{cli.ShortID(i.ID()), i.Name, t.Device.String()[:cli.ShortDigits], cli.OneLine(t.From), t.At.String()})
 		}
 		if i.State == core.InvitationUsed || i.State == core.InvitationWithdrawn && len(i.Uses) == 0 {
 			continue
@@ -198,149 +194,22 @@ func showMembers(p *cli.Paper, out []memberOut, rows []query.MemberRow, invitati
 		if i.State == core.InvitationRunOut {
 			status = "expired" // JSON keeps the released name
 		}
-		invited = append(invited, []string{cli.Short(i.ID()), i.Name, i.ByName, status, until, strings.Join(uses, ", ")})
+		invited = append(invited, []string{cli.ShortID(i.ID()), i.Name, i.ByName, status, until, strings.Join(uses, ", ")})
 	}
 	cli.Table(p, "PERSON|NAME|ORGANISATION|ROLES|COMPUTERS|YOU", people)
-	p.F("\n")
+	p.Printf("\n")
 	cli.Table(p, "COMPUTER|OWNER|STATUS|LAST SEEN", devices)
 	showDuplicates(p, rows)
 	if len(invited) > 0 {
-		p.F("\n")
+		p.Printf("\n")
 		cli.Table(p, "INVITATION|FOR|INVITED BY|STATUS|EXPIRES|USED BY", invited)
 	}
 	if len(tried) > 0 {
-		p.F("\nThese computers could not join because the invitation had already been used. " +
+		p.Printf("\nThese computers could not join because the invitation had already been used. " +
 			"Ask the person you invited whether they tried to join again. " +
 			"If they did, send a new invitation with settlectl invite --for. If they did not, someone else has their invitation.\n")
 		cli.Table(p, "INVITATION|FOR|TRIED BY|ADDRESS|LAST TRIED", tried)
 	}
-}
-
-// memberChooseCmd resolves an invitation that was used twice.
-type memberChooseCmd struct {
-	Device string `arg:"" help:"The ID of the computer to keep. You can enter just the first 6 characters."`
-}
-
-// Run chooses.
-func (c *memberChooseCmd) Run(e *cli.Env) error {
-	return e.With(func(s *sqlite.Store, _ command.Me) error {
-		id, err := e.Device(s, c.Device)
-		if err != nil {
-			return err
-		}
-		if _, err := e.Do(s, members.ChooseInvitee{Device: id}); err != nil {
-			return err
-		}
-		return envMembers(e, s)
-	})
-}
-
-// memberWithdrawCmd withdraws an invitation.
-type memberWithdrawCmd struct {
-	Invitation string `arg:"" help:"The ID of the invitation, from settlectl members. You can enter just the first 6 characters."`
-}
-
-// Run withdraws it.
-func (c *memberWithdrawCmd) Run(e *cli.Env) error {
-	return e.With(func(s *sqlite.Store, _ command.Me) error {
-		ref, err := invitation(e, s, c.Invitation)
-		if err != nil {
-			return err
-		}
-		if _, err := e.Do(s, members.WithdrawInvitation{Invitation: ref}); err != nil {
-			return err
-		}
-		return envMembers(e, s)
-	})
-}
-
-// invitation finds an invitation by id or prefix. It returns the zero value for an unknown one.
-func invitation(e *cli.Env, s *sqlite.Store, typed string) (core.Ref, error) {
-	rows, err := s.Invitations(e.Ctx)
-	if err != nil {
-		return core.Ref{}, err
-	}
-	id, err := cli.Pick("an invitation", typed, func(offset int) ([]core.ID, error) {
-		return cli.Ids(rows[min(offset, len(rows)):], nil, func(r query.InvitationRow) core.ID { return r.ID() })
-	})
-	for _, r := range rows {
-		if r.ID() == id {
-			return r.Ref, err
-		}
-	}
-	return core.Ref{}, err
-}
-
-// RevokeCmd revokes a device.
-type RevokeCmd struct {
-	Device   string      `arg:"" help:"The ID of the computer. You can enter just the first 6 characters."`
-	Reason   core.Reason `default:"other" placeholder:"REASON" help:"Why the computer is being removed, such as lost, left or replaced."`
-	LastGood *uint64     `placeholder:"N" help:"The number of the last change to keep from this computer. If someone else has used the computer, enter a number from before they used it. This also removes any key that the computer created after that change. Default: all the changes received so far."`
-	Since    string      `placeholder:"WHEN" help:"When the computer was lost or stolen. Settle only keeps the changes that the computer had shared by then."`
-}
-
-// Run ends it.
-func (c *RevokeCmd) Run(e *cli.Env) error {
-	return e.With(func(s *sqlite.Store, _ command.Me) error {
-		id, err := e.Device(s, c.Device)
-		if err != nil {
-			return err
-		}
-		revoke, err := c.command(e, s, id)
-		if err != nil {
-			return err
-		}
-		if _, err := e.Do(s, revoke); err != nil {
-			return err
-		}
-		safetycmd.RemindOfFolder(e, s, computer.RemoveFolderAccess)
-		rows, err := s.Members(e.Ctx)
-		if err != nil {
-			return err
-		}
-		out := struct {
-			Device   string `json:"device"`
-			Name     string `json:"name,omitempty"`
-			Revoked  bool   `json:"revoked"`
-			LastGood uint64 `json:"last_good"`
-		}{Device: id.String(), Revoked: true} // a device revoked from its first entry is in no list
-		for _, r := range rows {
-			for _, d := range r.Devices {
-				if d.ID == id {
-					out.Name, out.LastGood = r.Name, d.LastGood
-					adviseOnLeaver(e, &r)
-				}
-			}
-		}
-		return e.Answer(out, func(p *cli.Paper) {
-			p.F("Computer %s has been removed. It keeps the records that it already has. ", id.String()[:cli.ShortDigits])
-			switch {
-			case c.Since != "":
-				p.F("Settle will keep the changes that the computer had shared by %s. All its other changes will be ignored.\n", revoke.Since)
-			case c.LastGood == nil:
-				p.F("Settle will keep the changes that the computer has already shared, even if you have not received them " +
-					"yet. Any new changes from that computer will be ignored.\n")
-			default:
-				p.F("Settle will keep that computer's changes up to and including change number %d. "+
-					"Its later changes will be ignored.\n", out.LastGood)
-			}
-			p.F("Bookings accepted on that computer are not affected. A registrar can take over its calendars "+
-				"and offers by running: settlectl member take-over %s\n", id.String()[:cli.ShortDigits])
-		})
-	})
-}
-
-func (c *RevokeCmd) command(e *cli.Env, s *sqlite.Store, id core.DeviceID) (revoke members.RevokeDevice, err error) {
-	revoke = members.RevokeDevice{Device: id, Reason: c.Reason, LastGood: c.LastGood}
-	if c.Since == "" {
-		return revoke, nil
-	}
-	if revoke.Since, err = envSince(e, c.Since); err != nil || c.LastGood != nil {
-		return revoke, err
-	}
-	last, err := s.WrittenBefore(e.Ctx, id, revoke.Since)
-	revoke.LastGood = &last
-	return revoke, err
 }
 
 // invitationStates are the states in JSON, which stay the same if the words for people change.

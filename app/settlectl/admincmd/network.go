@@ -34,16 +34,16 @@ func (f *networkFlags) options(e *cli.Env, me command.Me) (replication.Options, 
 		o.Pool = strings.ToLower(me.Org)
 	}
 	if err := checkListen(o.Listen); err != nil {
-		return o, cli.UsageError{Err: errors.New("--listen " + cli.Line(o.Listen) + ": " + err.Error())}
+		return o, cli.UsageError{Err: errors.New("--listen " + cli.OneLine(o.Listen) + ": " + err.Error())}
 	}
 	if f.Advertise != "" {
 		if err := gossip.CheckAddress(f.Advertise); err != nil {
-			return o, cli.UsageError{Err: errors.New("--advertise " + cli.Line(f.Advertise) + ": " + err.Error())}
+			return o, cli.UsageError{Err: errors.New("--advertise " + cli.OneLine(f.Advertise) + ": " + err.Error())}
 		}
 	}
 	for _, address := range f.Join {
 		if err := gossip.CheckAddress(address); err != nil {
-			return o, cli.UsageError{Err: errors.New("--join " + cli.Line(address) + ": " + err.Error())}
+			return o, cli.UsageError{Err: errors.New("--join " + cli.OneLine(address) + ": " + err.Error())}
 		}
 		o.Peers = append(o.Peers, gossip.Address{Address: address})
 	}
@@ -68,14 +68,14 @@ func checkListen(address string) error {
 func logger(e *cli.Env) *slog.Logger {
 	// If whatever reads the log closes its pipe, what has been heard must still be saved, such as this computer's removal.
 	signal.Ignore(syscall.SIGPIPE)
-	if e.Json {
+	if e.JSON {
 		return slog.New(slog.NewJSONHandler(e.Err, nil))
 	}
 	return slog.New(slog.NewTextHandler(e.Err, nil))
 }
 
-// start connects the store to the others.
-func start(e *cli.Env, s *sqlite.Store, o replication.Options) (*replication.Service, error) {
+// startService connects the store to the others.
+func startService(e *cli.Env, s *sqlite.Store, o replication.Options) (*replication.Service, error) {
 	service, err := replication.Start(e.Ctx, s, o)
 	if errors.Is(err, replication.ErrElsewhere) {
 		return nil, core.Errorf(core.Unavailable, "Settle is already running on this computer and sharing "+
@@ -84,8 +84,8 @@ func start(e *cli.Env, s *sqlite.Store, o replication.Options) (*replication.Ser
 	return service, err
 }
 
-// trouble explains why this computer cannot sync, or returns "".
-func trouble(s replication.Status) string {
+// troubleWords explains why this computer cannot sync, or returns "".
+func troubleWords(s replication.Status) string {
 	switch s.Trouble {
 	case replication.TroubleRevoked:
 		return "This computer has been removed from the system. To find out why, ask your Settle registrar (who manages " +
@@ -123,5 +123,5 @@ func peerAt(address string) string {
 	if address == "" {
 		return "that Settle connected to"
 	}
-	return "at " + cli.Line(address)
+	return "at " + cli.OneLine(address)
 }

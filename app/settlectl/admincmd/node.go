@@ -40,7 +40,7 @@ func (c *NodeCmd) Run(e *cli.Env) error {
 		c.Listen = defaultListen
 	}
 	if err := checkListen(c.Metrics); err != nil {
-		return cli.UsageError{Err: errors.New("--metrics " + cli.Line(c.Metrics) + ": " + err.Error())}
+		return cli.UsageError{Err: errors.New("--metrics " + cli.OneLine(c.Metrics) + ": " + err.Error())}
 	}
 	if c.MaxComputers < 1 || c.MaxComputers > MostComputers {
 		return cli.UsageError{Err: fmt.Errorf("--max-computers must be a number from 1 to %d", MostComputers)}
@@ -49,7 +49,7 @@ func (c *NodeCmd) Run(e *cli.Env) error {
 	if err != nil {
 		return err
 	}
-	return e.With(func(s *sqlite.Store, me command.Me) error {
+	return e.WithStore(func(s *sqlite.Store, me command.Me) error {
 		o, err := c.options(e, me)
 		if err != nil {
 			return err
@@ -90,7 +90,7 @@ func (c *NodeCmd) Run(e *cli.Env) error {
 type node struct {
 	store *sqlite.Store
 	log   *slog.Logger
-	live  live
+	live  liveService
 	mail  *mail.Sender
 
 	capacity Capacity
@@ -107,14 +107,14 @@ const keyCheckInterval = time.Second
 // run connects, and restarts when the device key changes.
 func (n *node) run(e *cli.Env, o replication.Options) error {
 	for {
-		service, err := start(e, n.store, o)
+		service, err := startService(e, n.store, o)
 		if err != nil {
 			return err
 		}
 		self := n.store.Device()
 		n.live.set(service)
 		n.log.Info("connected", slog.String("device", self.String()[:8]), slog.String("listens", service.Address()))
-		ended := stay(e.Ctx, service)
+		ended := waitWhileCurrent(e.Ctx, service)
 		n.live.set(nil)
 		err = service.CloseSoon()
 		if ended || err != nil {
@@ -124,8 +124,8 @@ func (n *node) run(e *cli.Env, o replication.Options) error {
 	}
 }
 
-// stay waits for the end, or until the service is out of date.
-func stay(ctx context.Context, service *replication.Service) (ended bool) {
+// waitWhileCurrent waits for the end, or until the service is out of date.
+func waitWhileCurrent(ctx context.Context, service *replication.Service) (ended bool) {
 	tick := time.NewTicker(keyCheckInterval)
 	defer tick.Stop()
 	for {
@@ -145,7 +145,7 @@ func (n *node) serve(address string) (stop func(), err error) {
 	listener, err := net.Listen("tcp", address)
 	if err != nil {
 		return nil, core.Errorf(core.Unavailable, "Settle cannot serve metrics at %s. "+
-			"The address is already in use or does not belong to this computer. Enter a different address with --metrics.", cli.Line(address))
+			"The address is already in use or does not belong to this computer. Enter a different address with --metrics.", cli.OneLine(address))
 	}
 	mux := http.NewServeMux()
 	mux.Handle("GET /metrics", promhttp.HandlerFor(n.registry(), promhttp.HandlerOpts{}))
@@ -182,7 +182,7 @@ func (n *node) health(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	if err := service.Health(ctx); err != nil {
-		http.Error(w, cli.Line(core.Sentence(err)), http.StatusServiceUnavailable)
+		http.Error(w, cli.OneLine(core.Sentence(err)), http.StatusServiceUnavailable)
 		return
 	}
 	said := "ok\n"
@@ -190,7 +190,7 @@ func (n *node) health(w http.ResponseWriter, r *http.Request) {
 		said += SpaceWarning(free)
 	}
 	if why, err := n.store.FailedDuty(ctx); err == nil && why != "" {
-		said += "warning: " + cli.Line(why) + "\n"
+		said += "warning: " + cli.OneLine(why) + "\n"
 	}
 	said += n.capacity.Warnings(service.Metrics())
 	_, _ = w.Write([]byte(said)) // whoever asked has gone

@@ -43,7 +43,7 @@ func takesNothing(idle time.Duration) string {
 
 // Run lists them, as reported by the connected process.
 func (c *PeersCmd) Run(e *cli.Env) error {
-	return e.With(func(s *sqlite.Store, _ command.Me) error {
+	return e.WithStore(func(s *sqlite.Store, _ command.Me) error {
 		members, err := s.Members(e.Ctx)
 		if err != nil {
 			return err
@@ -62,7 +62,7 @@ func (c *PeersCmd) Run(e *cli.Env) error {
 		for _, computer := range computers {
 			hidden[computer.Device] = computer.SeenHidden
 		}
-		status := replication.Read(s.Dir())
+		status := replication.ReadStatus(s.Dir())
 		out := []peerOut{}
 		rows := [][]string{}
 		standing, err := s.Delivery(e.Ctx)
@@ -81,7 +81,7 @@ func (c *PeersCmd) Run(e *cli.Env) error {
 			}
 			seen := ""
 			if at := core.InstantOf(p.Seen); !p.Seen.IsZero() && !hidden[core.DeviceID(p.Device)] {
-				o.Seen, seen = cli.Instant(at), at.String()
+				o.Seen, seen = cli.InstantText(at), at.String()
 			}
 			state := "not connected"
 			switch {
@@ -96,7 +96,7 @@ func (c *PeersCmd) Run(e *cli.Env) error {
 				}
 			}
 			out = append(out, o)
-			rows = append(rows, []string{o.Device[:cli.ShortDigits], o.Name, o.Org, o.Address, cli.Yes(o.AlwaysOn), state, seen})
+			rows = append(rows, []string{o.Device[:cli.ShortDigits], o.Name, o.Org, o.Address, cli.YesOrBlank(o.AlwaysOn), state, seen})
 		}
 		for _, c := range unlinked {
 			o, row := unlinkedPeer(c, whose[c.Device])
@@ -104,15 +104,15 @@ func (c *PeersCmd) Run(e *cli.Env) error {
 		}
 		return e.Answer(out, func(p *cli.Paper) {
 			if standing.FolderProblem != "" {
-				p.F("%s\n", cli.Line(standing.FolderProblem))
+				p.Printf("%s\n", cli.OneLine(standing.FolderProblem))
 			}
 			if cutOff := standing.CutOff(); len(cutOff) > 0 {
-				p.F("%s. %s\n", computer.NeedUpgrading(len(cutOff)), computer.UntilUpgraded)
+				p.Printf("%s. %s\n", computer.NeedUpgrading(len(cutOff)), computer.UntilUpgraded)
 			}
 			if reached := standing.Reached(); reached != "" {
-				p.F("%s\n", reached)
+				p.Printf("%s\n", reached)
 			} else if !status.Connected {
-				p.F("This computer is not connected, so this list may be out of date. " +
+				p.Printf("This computer is not connected, so this list may be out of date. " +
 					"To connect, open Settle or run settlectl node.\n")
 			}
 			cli.Table(p, "COMPUTER|OWNER|ORGANISATION|ADDRESS|ALWAYS ON|STATUS|LAST SEEN", rows)
@@ -124,9 +124,9 @@ func (c *PeersCmd) Run(e *cli.Env) error {
 func unlinkedPeer(c computer.Computer, owner query.MemberRow) (peerOut, []string) {
 	o := peerOut{
 		Device: c.Device.String(), Name: owner.Name, Org: owner.Person.Org, AlwaysOn: c.AlwaysOn,
-		Seen: cli.Instant(c.Heard), Route: c.Route, HasAll: &c.HasAll, CutOff: c.IsCutOff(),
+		Seen: cli.InstantText(c.Heard), Route: c.Route, HasAll: &c.HasAll, CutOff: c.IsCutOff(),
 	}
-	state := cmp.Or(cli.Known(o.CutOff, "needs upgrading"), cli.Known(c.HasAll, "has your changes"), "may not have your changes")
-	seen := cli.Known(!c.Heard.IsZero(), c.Heard.String())
-	return o, []string{o.Device[:cli.ShortDigits], o.Name, o.Org, c.Route.Label(), cli.Yes(o.AlwaysOn), state, seen}
+	state := cmp.Or(cli.If(o.CutOff, "needs upgrading"), cli.If(c.HasAll, "has your changes"), "may not have your changes")
+	seen := cli.If(!c.Heard.IsZero(), c.Heard.String())
+	return o, []string{o.Device[:cli.ShortDigits], o.Name, o.Org, c.Route.Label(), cli.YesOrBlank(o.AlwaysOn), state, seen}
 }

@@ -21,14 +21,14 @@ func (c *RecoverCmd) Run(e *cli.Env) error {
 	if err != nil {
 		return err
 	}
-	return e.With(func(s *sqlite.Store, _ command.Me) error {
+	return e.WithStore(func(s *sqlite.Store, _ command.Me) error {
 		var stolen core.DeviceID
 		var since core.Instant
 		if c.Stolen != "" {
 			if stolen, err = e.Device(s, c.Stolen); err != nil {
 				return err
 			}
-			if since, err = envSince(e, c.Since); err != nil {
+			if since, err = readSince(e, c.Since); err != nil {
 				return err
 			}
 		}
@@ -43,12 +43,12 @@ func (c *RecoverCmd) Run(e *cli.Env) error {
 			Person string   `json:"person"`
 			Name   string   `json:"name"`
 			Roles  []string `json:"roles"`
-		}{me.Person.String(), me.Name, cli.List(me.Roles.Names())}, func(p *cli.Paper) {
+		}{me.Person.String(), me.Name, cli.OrEmpty(me.Roles.Names())}, func(p *cli.Paper) {
 			if !stolen.IsZero() {
-				p.F("Computer %s has been removed with effect from %s.\n", stolen.String()[:cli.ShortDigits], since)
+				p.Printf("Computer %s has been removed with effect from %s.\n", stolen.String()[:cli.ShortDigits], since)
 			}
-			p.F("%s is now a Settle registrar (who manages access). The other registrars and coordinators will be told "+
-				"about this in their tasks. Next, invite a second registrar and put the recovery file back in a safe place.\n", cli.Line(me.Name))
+			p.Printf("%s is now a Settle registrar (who manages access). The other registrars and coordinators will be told "+
+				"about this in their tasks. Next, invite a second registrar and put the recovery file back in a safe place.\n", cli.OneLine(me.Name))
 		})
 	})
 }

@@ -37,7 +37,7 @@ func (c *employerAddCmd) Run(e *cli.Env) error {
 			e.Say("This employer does not have a workplace yet. Add one with settlectl workplace add.")
 		}
 		return e.Answer(organisationOut{Org: add.Record.Code, Name: add.Record.Name, Successors: []string{}}, func(p *cli.Paper) {
-			p.F("Added %s (%s).\n", cli.Line(add.Record.Name), add.Record.Code)
+			p.Printf("Added %s (%s).\n", cli.OneLine(add.Record.Name), add.Record.Code)
 		})
 	})
 }
@@ -113,6 +113,35 @@ func saveWorkplace(e *cli.Env, s *sqlite.Store, ref *assets.Reference, site asse
 	}
 	site = save.Site
 	return e.Answer(workplaceOut{site.Code, site.Name, site.Operator, site.Postcode}, func(p *cli.Paper) {
-		p.F("Saved %s, %s (%s).\n", cli.Line(site.Name), site.Postcode, site.Code)
+		p.Printf("Saved %s, %s (%s).\n", cli.OneLine(site.Name), site.Postcode, site.Code)
+	})
+}
+
+// OrganisationsCmd lists the organisations of the system.
+type OrganisationsCmd struct{}
+
+// organisationOut is an organisation.
+type organisationOut struct {
+	Org        string   `json:"org"`
+	Name       string   `json:"name"`
+	From       string   `json:"valid_from,omitempty"`
+	To         string   `json:"valid_to,omitempty"`
+	Successors []string `json:"successors"`
+}
+
+// Run lists them.
+func (c *OrganisationsCmd) Run(e *cli.Env) error {
+	return e.WithStore(func(s *sqlite.Store, _ command.Me) error {
+		rows, err := s.Organisations(e.Ctx)
+		if err != nil {
+			return err
+		}
+		out := []organisationOut{}
+		var cells [][]string
+		for _, r := range rows {
+			out = append(out, organisationOut{r.Code, r.NameText, r.ValidFrom.String(), r.ValidTo.String(), cli.OrEmpty(r.Successors)})
+			cells = append(cells, []string{r.Code, r.NameText, r.ValidFrom.Short(), r.ValidTo.Short(), strings.Join(r.Successors, ", ")})
+		}
+		return e.Answer(out, func(p *cli.Paper) { cli.Table(p, "CODE|NAME|FROM|TO|REPLACED BY", cells) })
 	})
 }

@@ -53,9 +53,9 @@ func (c *RestoreCmd) Run(e *cli.Env) error {
 		Kept     string `json:"kept,omitempty"`
 		Damaged  bool   `json:"damaged,omitempty"`
 	}{me.System, device, done.MayWrite, done.Kept, done.Damaged}, func(p *cli.Paper) {
-		p.F("%s has been restored. Its data is in %s.\n", cli.Line(me.System), dir)
+		p.Printf("%s has been restored. Its data is in %s.\n", cli.OneLine(me.System), dir)
 		if done.Kept != "" {
-			p.F("%s\n", setup.KeptAside(done.Kept))
+			p.Printf("%s\n", setup.KeptAside(done.Kept))
 		}
 	})
 	if err == nil && done.Damaged {

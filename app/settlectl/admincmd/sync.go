@@ -3,22 +3,17 @@ package admincmd
 import (
 	"errors"
 	"fmt"
-	"os"
 	"slices"
 	"strings"
 	"time"
 
 	"settle.example/settle/app/replication"
 	"settle.example/settle/app/settlectl/cli"
-	"settle.example/settle/app/settlectl/guestcmd"
-	"settle.example/settle/app/setup"
-	"settle.example/settle/internal/disk"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/computer"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/sqlite"
-	"settle.example/settle/marketplace/today"
 )
 
 // SyncCmd syncs with peers once.
@@ -46,7 +41,7 @@ func (c *SyncCmd) Run(e *cli.Env) error {
 	if c.Timeout <= 0 {
 		return cli.UsageError{Err: errors.New("--timeout must be a length of time, such as 30s")}
 	}
-	return e.With(func(s *sqlite.Store, me command.Me) error {
+	return e.WithStore(func(s *sqlite.Store, me command.Me) error {
 		o, err := c.options(e, me)
 		if err != nil {
 			return err
@@ -66,7 +61,7 @@ func catchUp(e *cli.Env, s *sqlite.Store, o replication.Options, timeout time.Du
 	if err != nil {
 		return err
 	}
-	status, done, err := once(e, s, o, timeout)
+	status, done, err := syncOnce(e, s, o, timeout)
 	if err != nil {
 		return err
 	}
@@ -77,10 +72,10 @@ func catchUp(e *cli.Env, s *sqlite.Store, o replication.Options, timeout time.Du
 	out := syncOut{done, status.InStep, after.Entries(), after.Entries() - min(before.Entries(), after.Entries()), status.Waits(), status.Photos}
 	if err := e.Answer(out, func(p *cli.Paper) {
 		if !done {
-			p.F("This computer has %s in total (%d new).\n", plural.Count(int(out.Entries), "change", "changes"), out.New)
+			p.Printf("This computer has %s in total (%d new).\n", plural.Count(int(out.Entries), "change", "changes"), out.New)
 			return
 		}
-		p.F("This computer is up to date with %[3]s. It now has %[1]s in total (%[2]d new).\n", plural.Count(int(out.Entries), "change", "changes"), out.New, plural.Count(out.Peers, "other computer", "other computers"))
+		p.Printf("This computer is up to date with %[3]s. It now has %[1]s in total (%[2]d new).\n", plural.Count(int(out.Entries), "change", "changes"), out.New, plural.Count(out.Peers, "other computer", "other computers"))
 	}); err != nil || done {
 		return err
 	}
@@ -88,10 +83,10 @@ func catchUp(e *cli.Env, s *sqlite.Store, o replication.Options, timeout time.Du
 	return cli.ErrReported
 }
 
-// once syncs once and reports any findings about this device.
-func once(e *cli.Env, s *sqlite.Store, o replication.Options, timeout time.Duration) (replication.Status, bool, error) {
+// syncOnce syncs once and reports any findings about this device.
+func syncOnce(e *cli.Env, s *sqlite.Store, o replication.Options, timeout time.Duration) (replication.Status, bool, error) {
 	was := s.Device()
-	status, done, err := replication.Once(e.Ctx, s, o, timeout)
+	status, done, err := replication.SyncOnce(e.Ctx, s, o, timeout)
 	if err == nil && s.Device() != was {
 		err = printYield(e, s)
 	}
@@ -117,15 +112,15 @@ func NotInStep(s replication.Status) string {
 		}
 	}
 	onlyPhotos := s.Linked() > 0 && lacks+owes+s.Changes() == 0
-	switch sentence := trouble(s); {
+	switch sentence := troubleWords(s); {
 	case s.Trouble == replication.TroubleCopied, s.Trouble == replication.TroubleDisk,
 		s.Trouble == replication.TroubleRevoked, s.Trouble == replication.TroubleUsed: // the refused link may not have closed yet
 		return sentence
 	case onlyPhotos && s.Photos > 0:
-		return members.OnlyHere(0, s.Photos) + ". All other changes have been shared. " +
+		return computer.OnlyHere(0, s.Photos) + ". All other changes have been shared. " +
 			"Sharing will continue when you connect again."
 	case onlyPhotos && s.PhotosForNode > 0:
-		return members.PhotosOnTheirWay(s.PhotosForNode) + ". Sharing will continue when you connect again."
+		return computer.PhotosOnTheirWay(s.PhotosForNode) + ". Sharing will continue when you connect again."
 	case s.Linked() > 0 && lacks > 0:
 		return fmt.Sprintf("This computer has received %d of %d changes so far. Sharing will continue when you connect again.", s.Entries, s.Entries+lacks)
 	case s.Linked() > 0 && owes > 0:
@@ -151,7 +146,7 @@ func nobodyAnswered(s replication.Status) string {
 	called := "This computer does not have an address for any other computer. Enter one with --join"
 	switch {
 	case len(s.Silent) > 0:
-		called = "There was no response from " + cli.Line(strings.Join(s.Silent, ", "))
+		called = "There was no response from " + cli.OneLine(strings.Join(s.Silent, ", "))
 	case slices.ContainsFunc(s.Peers, func(p replication.Peer) bool { return p.Address != "" }):
 		called = "None of the other computers responded at their saved addresses"
 	}
@@ -165,134 +160,4 @@ func nobodyAnswered(s replication.Status) string {
 		called += ". The last connection to another computer was on " + core.InstantOf(last).String()
 	}
 	return called + ". Nothing has been lost. Try again when the network is available."
-}
-
-// JoinCmd joins with an invitation.
-type JoinCmd struct {
-	Invitation string        `arg:"" help:"The invitation file or code."`
-	Timeout    time.Duration `default:"1m" help:"How long to wait for a response from other computers, such as 30s."`
-	networkFlags
-	guestcmd.ContactFlags
-}
-
-// Run joins and waits for admission.
-func (c *JoinCmd) Run(e *cli.Env) error {
-	if c.Timeout <= 0 {
-		return cli.UsageError{Err: errors.New("--timeout must be a length of time, such as 30s")}
-	}
-	if err := c.Check(); err != nil {
-		return err
-	}
-	invitation, err := invitationOf(c.Invitation)
-	if err != nil {
-		return err
-	}
-	dir, err := e.Folder()
-	if err != nil {
-		return err
-	}
-	var s *sqlite.Store
-	if err := e.Unlocking(func(o sqlite.Options) (err error) {
-		s, err = replication.Join(e.Ctx, dir, invitation, cli.NowAsUsage(o))
-		return err
-	}); err != nil {
-		return err
-	}
-	if s.Kept() != "" {
-		e.Say("%s", setup.KeptAside(cli.Line(s.Kept())))
-	}
-	if invitation.HasRecords() { // it has joined already, and there may be nobody to reach
-		c.Timeout = min(c.Timeout, 5*time.Second)
-	}
-	return errors.Join(c.finish(e, s), s.Close())
-}
-
-// invitationOf reads a file of that name, or a code.
-func invitationOf(text string) (replication.Invitation, error) {
-	if info, err := os.Stat(text); err == nil && disk.IsOrdinary(info.Mode()) {
-		return replication.ReadInvitation(text)
-	}
-	if !strings.HasPrefix(strings.ToUpper(strings.TrimSpace(text)), "SETTLE") {
-		return replication.Invitation{}, core.Errorf(core.Invalid, "%s is not an invitation code, and Settle "+
-			"cannot find a file with that name. Check where you saved the invitation file, or enter the code, which starts "+
-			"with SETTLE.", cli.Line(text))
-	}
-	return replication.ParseInvitation(text)
-}
-
-func (c *JoinCmd) finish(e *cli.Env, s *sqlite.Store) error {
-	o, err := c.options(e, command.Me{})
-	if err != nil {
-		return err
-	}
-	status, inStep, err := once(e, s, o, c.Timeout)
-	if err != nil {
-		return err
-	}
-	_, waits, err := replication.Waits(e.Ctx, s)
-	if err != nil {
-		return err
-	}
-	if waits {
-		sentence := NotInStep(status)
-		if status.Trouble == replication.TroubleUsed {
-			e.Say("%s When you get a new invitation, run settlectl join again.", sentence)
-			return cli.ErrReported
-		}
-		e.Say("%s Your invitation has been saved. To try again, run settlectl sync --once. "+
-			"To keep trying automatically, run settlectl node. If there is no network, use settlectl bundle to join with a "+
-			"transfer file.", sentence)
-		if c.ContactFlags != (guestcmd.ContactFlags{}) {
-			e.Say("Your contact details have not been saved. When this computer has joined, enter them with settlectl member contact.")
-		}
-	} else if err := replication.Joined(e.Ctx, s); err != nil {
-		return err
-	} else if c.ContactFlags != (guestcmd.ContactFlags{}) {
-		if err := c.Save(e, s); err != nil {
-			return err
-		}
-		if _, inStep, err = once(e, s, o, c.Timeout); err != nil { // so that the leads have them
-			return err
-		}
-	}
-	me, err := s.Me(e.Ctx)
-	if err != nil {
-		return err
-	}
-	if err := askForFolder(e, s); err != nil {
-		return err
-	}
-	if !waits {
-		if err := sayStepsLeft(e, s); err != nil {
-			return err
-		}
-	}
-	if err := e.Answer(struct {
-		Device string `json:"device"`
-		Member bool   `json:"member"`
-		InStep bool   `json:"in_step"`
-		System string `json:"system,omitempty"`
-		Person string `json:"person,omitempty"`
-	}{s.Device().String(), !waits, inStep, me.System, me.Name}, func(p *cli.Paper) {
-		if !waits {
-			p.F("This computer has joined %s. It is set up for %s.\n", cli.Line(me.System), cli.Line(me.Name))
-		}
-	}); err != nil || !waits {
-		return err
-	}
-	return cli.ErrReported
-}
-
-// sayStepsLeft prints what somebody still has to do for a computer that has joined again.
-func sayStepsLeft(e *cli.Env, s *sqlite.Store) error {
-	if len(s.FormerKeys()) == 0 {
-		return nil
-	}
-	home, err := s.Today(e.Ctx)
-	for _, task := range home.Tasks {
-		if task.Kind == today.TaskRejoined {
-			e.Say("%s. %s", task.Title, cli.Line(task.Detail))
-		}
-	}
-	return err
 }

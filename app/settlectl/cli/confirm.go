@@ -7,7 +7,6 @@ import (
 
 	"golang.org/x/term"
 
-	"settle.example/settle/app/savefile"
 	"settle.example/settle/marketplace/core"
 )
 
@@ -39,19 +38,7 @@ func (e *Env) ReadAnswer(question string) (string, error) {
 // IsAttended reports whether a person would see a question, and could answer it.
 func (e *Env) IsAttended() bool {
 	screen, ok := e.Err.(*os.File)
-	return !e.Json && ok && term.IsTerminal(int(screen.Fd())) && AtTerminal()
+	return !e.JSON && ok && term.IsTerminal(int(screen.Fd())) && AtTerminal()
 }
 
-// CheckPrivate warns before personal details are saved in the shared folder, which syncs at once. A person at a terminal
-// is asked first. A script continues, so that a nightly backup does not stop.
-func (e *Env) CheckPrivate(path string) error {
-	if path == "" || e.warnedOfShared || !savefile.IsShared(e.Ctx, e.Store, path) {
-		return nil
-	}
-	e.warnedOfShared = true
-	e.Say("%s is in your scheme’s shared folder. %s Keep personal details somewhere private.", Line(path), savefile.WhoCanOpen)
-	if !e.IsAttended() {
-		return nil
-	}
-	return e.Confirm("Save there anyway?", "Nothing has been saved there. Choose another folder.")
-}
+func AtTerminal() bool { return term.IsTerminal(int(os.Stdin.Fd())) }

@@ -23,9 +23,9 @@ const PageRows = 1000
 // resolver finds the id that starts with what was typed.
 type resolver func(s *sqlite.Store, typed string) (core.ID, error)
 
-// WithID is [Env.With] for a command about one record.
+// WithID is [Env.WithStore] for a command about one record.
 func (e *Env) WithID(resolve resolver, typed string, f func(s *sqlite.Store, id core.ID) error) error {
-	return e.With(func(s *sqlite.Store, _ command.Me) error {
+	return e.WithStore(func(s *sqlite.Store, _ command.Me) error {
 		id, err := resolve(s, typed)
 		if err != nil {
 			return err
@@ -42,7 +42,7 @@ func Pick(what, typed string, page func(offset int) ([]core.ID, error)) (core.ID
 	}
 	if len(typed) < MinIDDigits || len(typed) > 32 || strings.Trim(typed, "0123456789abcdef") != "" {
 		return core.ID{}, core.Errorf(core.Invalid,
-			"%q is not a valid ID for %s. Find the ID in the list and enter at least the first %d characters.", Line(Clip(typed)), what, MinIDDigits)
+			"%q is not a valid ID for %s. Find the ID in the list and enter at least the first %d characters.", OneLine(Clip(typed)), what, MinIDDigits)
 	}
 	var found core.ID
 	for offset := 0; ; offset += PageRows {
@@ -104,8 +104,8 @@ func Clip(s string) string {
 	return s
 }
 
-// Ids returns what one column of a page holds.
-func Ids[T any](rows []T, err error, id func(T) core.ID) ([]core.ID, error) {
+// IDs returns what one column of a page holds.
+func IDs[T any](rows []T, err error, id func(T) core.ID) ([]core.ID, error) {
 	all := make([]core.ID, len(rows))
 	for i, r := range rows {
 		all[i] = id(r)
@@ -116,28 +116,28 @@ func Ids[T any](rows []T, err error, id func(T) core.ID) ([]core.ID, error) {
 func (e *Env) Room(s *sqlite.Store, typed string) (core.ID, error) {
 	return Pick("a room", typed, func(offset int) ([]core.ID, error) {
 		rows, err := s.Rooms(e.Ctx, rooms.RoomFilter{Offset: offset, Limit: PageRows})
-		return Ids(rows, err, func(r rooms.RoomRow) core.ID { return r.Room })
+		return IDs(rows, err, func(r rooms.RoomRow) core.ID { return r.Room })
 	})
 }
 
 func (e *Env) Arrival(s *sqlite.Store, typed string) (core.ID, error) {
 	return Pick("an arrival", typed, func(offset int) ([]core.ID, error) {
 		rows, err := s.Arrivals(e.Ctx, guests.ArrivalFilter{Closed: true, Offset: offset, Limit: PageRows})
-		return Ids(rows, err, func(r guests.ArrivalRow) core.ID { return r.Arrival })
+		return IDs(rows, err, func(r guests.ArrivalRow) core.ID { return r.Arrival })
 	})
 }
 
 func (e *Env) Booking(s *sqlite.Store, typed string) (core.ID, error) {
 	return Pick("a booking", typed, func(offset int) ([]core.ID, error) {
 		rows, err := s.Bookings(e.Ctx, bookings.BookingFilter{Offset: offset, Limit: PageRows})
-		return Ids(rows, err, func(r bookings.BookingRow) core.ID { return r.Booking })
+		return IDs(rows, err, func(r bookings.BookingRow) core.ID { return r.Booking })
 	})
 }
 
 func (e *Env) Offer(s *sqlite.Store, typed string) (core.ID, error) {
 	return Pick("an offer", typed, func(offset int) ([]core.ID, error) {
 		rows, err := s.Offers(e.Ctx, volunteers.OfferFilter{Offset: offset, Limit: PageRows})
-		return Ids(rows, err, func(r volunteers.OfferRow) core.ID { return r.Offer })
+		return IDs(rows, err, func(r volunteers.OfferRow) core.ID { return r.Offer })
 	})
 }
 
@@ -147,7 +147,7 @@ func (e *Env) Pairing(s *sqlite.Store, typed string) (core.ID, error) {
 			return nil, nil
 		}
 		rows, err := s.Pairings(e.Ctx, volunteers.PairingFilter{IDPrefix: strings.TrimSpace(typed)})
-		return Ids(rows, err, func(r volunteers.PairingRow) core.ID { return r.Pairing })
+		return IDs(rows, err, func(r volunteers.PairingRow) core.ID { return r.Pairing })
 	})
 }
 
@@ -157,7 +157,7 @@ func (e *Env) Person(s *sqlite.Store, typed string) (core.ID, error) {
 			return nil, nil
 		}
 		rows, err := s.Members(e.Ctx)
-		return Ids(rows, err, func(r query.MemberRow) core.ID { return r.Person.ID })
+		return IDs(rows, err, func(r query.MemberRow) core.ID { return r.Person.ID })
 	})
 }
 
@@ -166,7 +166,7 @@ func (e *Env) Device(s *sqlite.Store, typed string) (found core.DeviceID, err er
 	typed = strings.ToLower(strings.TrimSpace(typed))
 	if len(typed) < MinIDDigits || len(typed) > 64 || strings.Trim(typed, "0123456789abcdef") != "" {
 		return found, core.Errorf(core.Invalid,
-			"%q is not a valid ID for a computer. Find the ID with settlectl members and enter at least the first %d characters.", Line(Clip(typed)), MinIDDigits)
+			"%q is not a valid ID for a computer. Find the ID with settlectl members and enter at least the first %d characters.", OneLine(Clip(typed)), MinIDDigits)
 	}
 	all, err := e.devices(s)
 	if err != nil {
@@ -190,4 +190,15 @@ func (e *Env) devices(s *sqlite.Store) ([]core.DeviceID, error) {
 		all[i] = r.Device
 	}
 	return all, err
+}
+
+func ResolveEach(s *sqlite.Store, typed []string, resolve resolver) (all []core.ID, _ error) {
+	for _, text := range typed {
+		id, err := resolve(s, text)
+		if err != nil {
+			return nil, err
+		}
+		all = append(all, id)
+	}
+	return all, nil
 }

@@ -47,36 +47,36 @@ func (f ListFlag) SaveMembers(e *Env, members []query.MemberRow) error {
 	var rows [][]report.Cell
 	for _, m := range members {
 		contact := contacts[m.Person.ID]
-		rows = append(rows, savefile.Texts(m.Name, m.Person.Org, contact.Email, contact.Phone, strings.Join(m.Person.Roles.Names(), ", ")))
+		rows = append(rows, savefile.TextCells(m.Name, m.Person.Org, contact.Email, contact.Phone, strings.Join(m.Person.Roles.Names(), ", ")))
 	}
-	return f.saveList(e, savefile.People, "NAME|ORGANISATION|EMAIL|PHONE|ROLES", rows)
+	return f.saveList(e, savefile.PeopleList, "NAME|ORGANISATION|EMAIL|PHONE|ROLES", rows)
 }
 
-func (f ListFlag) SaveBookings(e *Env, theBookings []bookings.BookingRow) error {
+func (f ListFlag) SaveBookings(e *Env, listed []bookings.BookingRow) error {
 	if f.Out == "" {
 		return nil
 	}
 	const status, firstNight, leaves, rent = 1, 2, 3, 7 // in BookingHeadings
 	var rows [][]report.Cell
-	for i, printed := range BookingCells(theBookings) {
-		b, row := &theBookings[i], savefile.Texts(printed...)
+	for i, printed := range BookingCells(listed) {
+		b, row := &listed[i], savefile.TextCells(printed...)
 		row[status] = SavedStatus(cmp.Or(b.Gap.Words(), b.Status()))
-		row[firstNight] = savefile.Day(bookings.Dates(*b).From)
-		row[leaves] = savefile.Day(bookings.Dates(*b).To)
+		row[firstNight] = savefile.DayCell(bookings.ShownDates(*b).From)
+		row[leaves] = savefile.DayCell(bookings.ShownDates(*b).To)
 		row[rent] = report.Pence(int64(b.Week))
 		rows = append(rows, row)
 	}
-	return f.saveList(e, savefile.Bookings, BookingHeadings, rows)
+	return f.saveList(e, savefile.BookingList, BookingHeadings, rows)
 }
 
 // SaveArrivals adds columns that would not fit in a terminal.
-func (f ListFlag) SaveArrivals(e *Env, theArrivals []guests.ArrivalRow, printed [][]string) error {
+func (f ListFlag) SaveArrivals(e *Env, listed []guests.ArrivalRow, printed [][]string) error {
 	if f.Out == "" {
 		return nil
 	}
-	people := make([]core.ID, len(theArrivals))
-	for i := range theArrivals {
-		people[i] = theArrivals[i].Arrival
+	people := make([]core.ID, len(listed))
+	for i := range listed {
+		people[i] = listed[i].Arrival
 	}
 	starters, err := e.Store.Starters(e.Ctx, people)
 	if err != nil {
@@ -88,22 +88,22 @@ func (f ListFlag) SaveArrivals(e *Env, theArrivals []guests.ArrivalRow, printed 
 	}
 	const lands, airport, nights, bed = 4, 5, 6, 7 // in ArrivalHeadings
 	var rows [][]report.Cell
-	for i := range theArrivals {
-		a, row := &theArrivals[i], savefile.Texts(printed[i]...)
-		row[lands] = savefile.Day(a.At.Date())
+	for i := range listed {
+		a, row := &listed[i], savefile.TextCells(printed[i]...)
+		row[lands] = savefile.DayCell(a.At.Date())
 		if !core.MayLackTime(a.At) { // so that a day's landings sort by time
 			row[lands] = report.Date(a.At.Time().In(core.London))
 		}
 		row[bed] = SavedStatus(printed[i][bed])
 		row[nights] = report.Int(int64(a.Nights))
-		clock := savefile.LandingTime(a.At)
+		clock := savefile.LandingTimeCell(a.At)
 		if starters[a.Arrival].InUK {
-			clock, row[airport] = report.Text(""), report.Text(arrivals.Label)
+			clock, row[airport] = report.Text(""), report.Text(arrivals.InUKLabel)
 		}
 		row = append(append(row, clock), savefile.StarterCells(starters[a.Arrival])...)
 		rows = append(rows, append(row, report.Text(ref.StaffGroupLabel(core.PlainGroup(a.Group)))))
 	}
-	return f.saveList(e, savefile.Arrivals, ArrivalHeadings+"|LANDING TIME|LEAD|MANAGER|FIRST WORKING DAY|JOB", rows)
+	return f.saveList(e, savefile.ArrivalList, ArrivalHeadings+"|LANDING TIME|LEAD|MANAGER|FIRST WORKING DAY|JOB", rows)
 }
 
 // SavedStatus keeps the released word, which people's spreadsheets filter by.
@@ -113,3 +113,5 @@ func SavedStatus(words string) report.Cell {
 	}
 	return report.Text(words)
 }
+
+const ArrivalHeadings = "ARRIVAL|NAME|ORGANISATION|GROUP|LANDS|AIRPORT|NIGHTS|BED|ROOM|TRAVEL"

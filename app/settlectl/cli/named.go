@@ -26,7 +26,7 @@ func (e *Env) PlaceNamed(typed string) (assets.Place, error) {
 	switch {
 	case len(found) == 0:
 		return assets.Place{}, core.Errorf(core.NotFound, "Settle cannot find a place called %q. "+
-			"Try a hospital's name or code, a postcode such as GU2, or an airport.", Line(Clip(typed)))
+			"Try a hospital's name or code, a postcode such as GU2, or an airport.", OneLine(Clip(typed)))
 	case clear:
 		return found[0], nil
 	}
@@ -39,7 +39,7 @@ func (e *Env) PlaceNamed(typed string) (assets.Place, error) {
 		}
 	}
 	return assets.Place{}, core.Errorf(core.NotFound, "%q matches more than one place. "+
-		"Enter the name or code of one of these: %s.", Line(Clip(typed)), strings.Join(names, "; "))
+		"Enter the name or code of one of these: %s.", OneLine(Clip(typed)), strings.Join(names, "; "))
 }
 
 // ResolveOrganisations turns the names in flags into codes. It runs after parsing, because only the store knows the
@@ -98,12 +98,12 @@ func OrganisationIn(ref *assets.Reference, typed string) (Organisation, error) {
 		nearest = written.Closest(typed, slices.Sorted(maps.Keys(names)), 3)
 	}
 	if len(nearest) == 0 {
-		return "", fmt.Errorf("there is no organisation called %q. Check the name, or use its ODS code", Line(Clip(typed)))
+		return "", fmt.Errorf("there is no organisation called %q. Check the name, or use its ODS code", OneLine(Clip(typed)))
 	}
 	for i, name := range nearest {
 		nearest[i] = name + " (" + names[name] + ")"
 	}
-	return "", fmt.Errorf("it is not clear which organisation you mean by %q. Enter the name or code of one of these: %s", Line(Clip(typed)), strings.Join(nearest, ", "))
+	return "", fmt.Errorf("it is not clear which organisation you mean by %q. Enter the name or code of one of these: %s", OneLine(Clip(typed)), strings.Join(nearest, ", "))
 }
 
 // Organisation is the code of an organisation.
@@ -134,7 +134,7 @@ func (e *Env) Languages(typed ...string) ([]string, error) {
 			l, ok = ref.LanguageNamed(t)
 		}
 		if !ok {
-			return nil, core.Errorf(core.NotFound, "Settle cannot find a language called %q. %s", Line(Clip(t)), suggestLanguages(ref, t))
+			return nil, core.Errorf(core.NotFound, "Settle cannot find a language called %q. %s", OneLine(Clip(t)), suggestLanguages(ref, t))
 		}
 		codes = append(codes, l.Code)
 	}
@@ -171,7 +171,7 @@ func (e *Env) Airports(typed ...string) ([]string, error) {
 		found := slices.DeleteFunc(ref.FindPlace(t), func(p assets.Place) bool { return p.Kind != assets.PlaceAirport })
 		if len(found) != 1 {
 			return nil, core.Errorf(core.NotFound, "Settle cannot identify the airport from %q. "+
-				"Enter the airport's code, such as LHR.", Line(Clip(t)))
+				"Enter the airport's code, such as LHR.", OneLine(Clip(t)))
 		}
 		codes = append(codes, found[0].Code)
 	}
@@ -188,7 +188,7 @@ func Outcodes(typed ...string) ([]string, error) {
 		outcode, _, ok := written.Postcode(t)
 		if !ok {
 			return nil, core.Errorf(core.Invalid, "%q is not a postcode. Enter a full postcode or its first "+
-				"part, such as GU2.", Line(Clip(t)))
+				"part, such as GU2.", OneLine(Clip(t)))
 		}
 		all = append(all, outcode)
 	}
@@ -197,3 +197,19 @@ func Outcodes(typed ...string) ([]string, error) {
 
 // Only returns the only element of a list, if any.
 func Only(all []string) string { return strings.Join(all, "") }
+
+// StaffGroup reads a staff group's code or label.
+func StaffGroup(e *Env, typed string) (string, error) {
+	ref, err := e.Reference()
+	if err != nil || typed == "" {
+		return "", err
+	}
+	var codes []string
+	for _, g := range ref.StaffGroups() {
+		if strings.EqualFold(typed, g.Code) || strings.EqualFold(typed, g.Code+"s") || strings.EqualFold(typed, g.Label) {
+			return g.Code, nil
+		}
+		codes = append(codes, g.Code)
+	}
+	return "", UsageError{Err: fmt.Errorf("--group must be one of %s", strings.Join(codes, ", "))}
+}

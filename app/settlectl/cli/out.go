@@ -4,10 +4,12 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
+	"slices"
 	"strings"
 	"text/tabwriter"
 
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/report"
 )
 
 // Paper writes human-readable output and keeps the first error.
@@ -16,8 +18,8 @@ type Paper struct {
 	Err error
 }
 
-// F writes as fmt.Fprintf does.
-func (p *Paper) F(format string, args ...any) {
+// Printf writes as fmt.Fprintf does.
+func (p *Paper) Printf(format string, args ...any) {
 	if p.Err == nil {
 		_, p.Err = fmt.Fprintf(p.W, format, args...)
 	}
@@ -25,7 +27,7 @@ func (p *Paper) F(format string, args ...any) {
 
 // Answer prints a value as JSON, or calls people to print it as text.
 func (e *Env) Answer(value any, people func(p *Paper)) error {
-	if !e.Json {
+	if !e.JSON {
 		p := &Paper{W: e.Out}
 		people(p)
 		return p.Err
@@ -41,9 +43,9 @@ func (p *Paper) Columns(rows [][]string) {
 	in := &Paper{W: t, Err: p.Err}
 	for _, r := range rows {
 		for i := range r {
-			r[i] = Line(r[i])
+			r[i] = OneLine(r[i])
 		}
-		in.F("%s\n", strings.Join(r, "\t"))
+		in.Printf("%s\n", strings.Join(r, "\t"))
 	}
 	if p.Err = in.Err; p.Err == nil {
 		p.Err = t.Flush()
@@ -55,8 +57,8 @@ func Table(p *Paper, headings string, rows [][]string) {
 	p.Columns(append([][]string{strings.Split(headings, "|")}, rows...))
 }
 
-// Lines writes labels and values, leaving empty values out.
-func Lines(p *Paper, pairs ...string) {
+// Pairs writes labels and values, leaving empty values out.
+func Pairs(p *Paper, pairs ...string) {
 	var rows [][]string
 	for i := 0; i+1 < len(pairs); i += 2 {
 		if pairs[i+1] != "" {
@@ -66,8 +68,8 @@ func Lines(p *Paper, pairs ...string) {
 	p.Columns(rows)
 }
 
-// Line puts a text on one line and removes control characters.
-func Line(s string) string {
+// OneLine puts a text on one line and removes control characters.
+func OneLine(s string) string {
 	return strings.Map(func(r rune) rune {
 		if r < ' ' || r >= 0x7f && r < 0xa0 {
 			return ' '
@@ -76,8 +78,8 @@ func Line(s string) string {
 	}, s)
 }
 
-// Short returns the id prefix that lists show.
-func Short(id core.ID) string {
+// ShortID returns the id prefix that lists show.
+func ShortID(id core.ID) string {
 	if id.IsZero() {
 		return ""
 	}
@@ -87,38 +89,38 @@ func Short(id core.ID) string {
 // ShortDigits is how many digits of an id a list shows.
 const ShortDigits = 10
 
-// IdText returns an id in JSON; absent if there is none.
-func IdText(id core.ID) string {
+// IDText returns an id in JSON; absent if there is none.
+func IDText(id core.ID) string {
 	if id.IsZero() {
 		return ""
 	}
 	return id.String()
 }
 
-// Instant returns a time in JSON; absent if there is none.
-func Instant(i core.Instant) string {
+// InstantText returns a time in JSON; absent if there is none.
+func InstantText(i core.Instant) string {
 	b, _ := i.MarshalText() // it never fails
 	return string(b)
 }
 
-// Yes says yes, or nothing.
-func Yes(b bool) string {
+// YesOrBlank says yes, or nothing.
+func YesOrBlank(b bool) string {
 	if b {
 		return "yes"
 	}
 	return ""
 }
 
-// List is never null in JSON.
-func List[T any](s []T) []T {
+// OrEmpty is never null in JSON.
+func OrEmpty[T any](s []T) []T {
 	if s == nil {
 		return []T{}
 	}
 	return s
 }
 
-// Pages reads a list page by page: all rows, or as many as the limit says.
-func Pages[T any](limit, offset int, read func(limit, offset int) ([]T, error)) ([]T, error) {
+// ReadPages reads a list page by page: all rows, or as many as the limit says.
+func ReadPages[T any](limit, offset int, read func(limit, offset int) ([]T, error)) ([]T, error) {
 	var all []T
 	for {
 		want := PageRows
@@ -137,4 +139,25 @@ func Pages[T any](limit, offset int, read func(limit, offset int) ([]T, error)) 
 			return all, nil
 		}
 	}
+}
+
+// Short names, because most commands use them.
+var If, OrNothing, Pounds, YesNo = report.StringIf, report.NumberOrBlank, report.PlainPounds, report.YesNo
+
+// PrintedRows returns a table's headings, rows and total as text.
+func PrintedRows(t *report.Table) [][]string {
+	all := make([][]string, 1)
+	for _, column := range t.Columns {
+		all[0] = append(all[0], column.Title)
+	}
+	for _, cells := range append(slices.Clip(t.Rows), t.Total) {
+		var row []string
+		for _, cell := range cells {
+			row = append(row, cell.String())
+		}
+		if row != nil {
+			all = append(all, row)
+		}
+	}
+	return all
 }

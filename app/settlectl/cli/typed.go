@@ -5,7 +5,7 @@ import (
 	"os"
 	"strings"
 
-	"settle.example/settle/internal/plaintext"
+	"settle.example/settle/internal/disk"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite"
@@ -23,13 +23,13 @@ func (e *Env) ReadTyped(what string) (string, error) {
 	if len(text) == MaxTyped {
 		err = core.Errorf(core.Invalid, "Your %s is too long. It must be 4,000 characters or fewer.", what)
 	}
-	return plaintext.Decode(text), err
+	return disk.DecodeText(text), err
 }
 
 // DoTyped runs a command that needs text. It refuses before anything is typed if no text would be accepted.
-func (e *Env) DoTyped(s *sqlite.Store, what string, theCommand func(text string) command.Command) (command.Receipt, error) {
+func (e *Env) DoTyped(s *sqlite.Store, what string, commandFor func(text string) command.Command) (command.Receipt, error) {
 	err := s.WithView(e.Ctx, func(v command.View) error {
-		_, err := theCommand("any text").Decide(v)
+		_, err := commandFor("any text").Decide(v)
 		return err
 	})
 	if err != nil {
@@ -43,7 +43,7 @@ func (e *Env) DoTyped(s *sqlite.Store, what string, theCommand func(text string)
 		return command.Receipt{}, core.Errorf(core.Invalid, "Nothing has been saved. "+
 			"Type your %s when asked, or send it to standard input.", what)
 	}
-	receipt, err := e.Do(s, theCommand(text))
+	receipt, err := e.Do(s, commandFor(text))
 	if err != nil && AtTerminal() { // a file would leave private text unencrypted on the disk
 		e.Say("\nHere is your %s, so that you can copy it and try again:\n\n%s\n", what, Paragraph(text, ""))
 	}
@@ -54,7 +54,24 @@ func (e *Env) DoTyped(s *sqlite.Store, what string, theCommand func(text string)
 func Paragraph(text, indent string) string {
 	rows := strings.Split(strings.TrimSpace(text), "\n")
 	for i, row := range rows {
-		rows[i] = indent + Line(row)
+		rows[i] = indent + OneLine(row)
 	}
 	return strings.Join(rows, "\n")
+}
+
+// ReadInput reads to the end, unless Ctrl+C comes first.
+func (e *Env) ReadInput(from io.Reader) ([]byte, error) {
+	var data []byte
+	done := make(chan error, 1)
+	go func() {
+		var err error
+		data, err = io.ReadAll(from)
+		done <- err
+	}()
+	select {
+	case <-e.Ctx.Done():
+		return nil, e.Ctx.Err()
+	case err := <-done:
+		return data, err
+	}
 }

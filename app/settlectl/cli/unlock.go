@@ -8,7 +8,7 @@ import (
 	"golang.org/x/term"
 
 	"settle.example/settle/app/setup"
-	"settle.example/settle/internal/plaintext"
+	"settle.example/settle/internal/disk"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/sync/identity"
@@ -33,7 +33,7 @@ func ReadPassphrase(path string) (savedPassphrase, error) {
 		return savedPassphrase{}, core.Errorf(core.NotFound, "Settle cannot read the passphrase from %s. Check the file name.", path)
 	}
 	// In Windows, "echo words > file" saves a space after the words.
-	return savedPassphrase{Words: strings.TrimSpace(FirstLine(plaintext.Decode(file))), bytes: FirstLine(string(file))}, nil
+	return savedPassphrase{Words: strings.TrimSpace(FirstLine(disk.DecodeText(file))), bytes: FirstLine(string(file))}, nil
 }
 
 func FirstLine(text string) string {
@@ -76,7 +76,7 @@ func (e *Env) Unlocking(open func(o sqlite.Options) error) error {
 func (e *Env) askToUnlock(locked error) (string, error) {
 	if own, ok := errors.AsType[*core.Error](locked); ok && own.Field == core.FieldNewPassphrase {
 		e.Say("%s", own.Message)
-		return e.askTwice()
+		return e.AskNewPassphrase()
 	}
 	return e.ask("Passphrase: ")
 }
@@ -89,8 +89,6 @@ func NowAsUsage(o sqlite.Options) sqlite.Options {
 	return o
 }
 
-func AtTerminal() bool { return term.IsTerminal(int(os.Stdin.Fd())) }
-
 // ask reads a line from the terminal without showing it.
 func (e *Env) ask(prompt string) (string, error) {
 	if _, err := e.Err.Write([]byte(prompt)); err != nil {
@@ -102,4 +100,20 @@ func (e *Env) ask(prompt string) (string, error) {
 		return "", core.Errorf(core.Invalid, "No passphrase was entered.")
 	}
 	return string(b), nil
+}
+
+func (e *Env) AskNewPassphrase() (string, error) {
+	if !AtTerminal() {
+		return "", UsageError{Err: errors.New("this command cannot ask for a passphrase because it is not running in a " +
+			"terminal. Use --passphrase-file instead")}
+	}
+	first, err := e.ask("New passphrase: ")
+	if err != nil {
+		return "", err
+	}
+	again, err := e.ask("Confirm new passphrase: ")
+	if err == nil && first != again {
+		err = core.Errorf(core.Invalid, "The passphrases do not match, so nothing was changed. Try again.")
+	}
+	return first, err
 }

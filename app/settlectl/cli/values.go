@@ -58,14 +58,14 @@ func (e *Env) dateIn(s, year string) (_ core.Date, err error) {
 	var at time.Time
 	switch now := e.Time().In(core.London); year {
 	case "past":
-		at, err = written.Field{Max: now}.Read(s, written.Open, now)
+		at, err = written.DayField{Max: now}.Read(s, written.Open, now)
 	case "nearest":
-		at, err = written.Field{}.Read(s, written.Open, now)
+		at, err = written.DayField{}.Read(s, written.Open, now)
 	default:
 		at, _, err = written.Moment(s, written.Open, now)
 	}
 	if err != nil {
-		return 0, fmt.Errorf("%q: %w. Enter a date like 7 December 2026, 7/12/2026 or 2026-12-07", Line(Clip(s)), err)
+		return 0, fmt.Errorf("%q: %w. Enter a date like 7 December 2026, 7/12/2026 or 2026-12-07", OneLine(Clip(s)), err)
 	}
 	day := core.NewDate(at.Date())
 	if !day.Valid() {
@@ -110,13 +110,13 @@ func ParsePence(s string) (core.Pence, error) {
 	} else if p, ok := written.Rent(s, written.Week); ok && strings.Contains(written.Fold(s), "gbp") {
 		return core.Pence(p), nil
 	}
-	return 0, fmt.Errorf("%q is not a valid amount. Enter an amount like £115, or 11500 in pence", Line(Clip(s)))
+	return 0, fmt.Errorf("%q is not a valid amount. Enter an amount like £115, or 11500 in pence", OneLine(Clip(s)))
 }
 
 // groupings are what a report can be grouped by.
 var groupings = []struct {
 	name string
-	by   nights.NightsBy
+	by   nights.By
 }{
 	{"month", nights.ByMonth},
 	{"host_org", nights.ByHostOrg},
@@ -126,8 +126,8 @@ var groupings = []struct {
 	{"supply", nights.BySupply},
 }
 
-func parseBy(s string) (nights.NightsBy, error) {
-	var by nights.NightsBy
+func parseBy(s string) (nights.By, error) {
+	var by nights.By
 next:
 	for name := range strings.SplitSeq(s, ",") {
 		for _, g := range groupings {
@@ -141,8 +141,8 @@ next:
 	return by, nil
 }
 
-// Reasons returns the help of a reason.
-func Reasons() string {
+// ReasonsHelp returns the help of a reason.
+func ReasonsHelp() string {
 	var names []string
 	for r := core.ReasonOther; r <= core.ReasonHostUnavailable; r++ {
 		names = append(names, r.String())
@@ -150,8 +150,8 @@ func Reasons() string {
 	return "The reason. Use one of these: " + strings.Join(names, ", ") + "."
 }
 
-// Kinds returns the kinds of offer.
-func Kinds() string {
+// KindsHelp returns the kinds of offer.
+func KindsHelp() string {
 	var names []string
 	for _, k := range core.OfferKinds() {
 		names = append(names, k.String())

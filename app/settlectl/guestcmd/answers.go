@@ -23,8 +23,8 @@ type AnswersCmd struct {
 	Companions *string `placeholder:"TEXT" help:"Who is coming with them, now or later."`
 }
 
-// HelpWanted rewrites "answers … --help KINDS" to --help-with. The parser keeps --help for itself.
-func HelpWanted(args []string) []string {
+// RewriteHelpFlag rewrites "answers … --help KINDS" to --help-with. The parser keeps --help for itself.
+func RewriteHelpFlag(args []string) []string {
 	args = slices.Clone(args)
 	for i := slices.Index(args, "answers"); i >= 0 && i < len(args); i++ {
 		if strings.HasPrefix(args[i], "--help=") || args[i] == "--help" && i+1 < len(args) && !strings.HasPrefix(args[i+1], "-") {
@@ -64,13 +64,13 @@ func (c *AnswersCmd) Run(e *cli.Env) error {
 			return err
 		}
 		a := j.Answers
-		out := map[string]any{"arrival": cli.IdText(j.Arrival), "buddy": a.Buddy.String(), "help": cli.List(a.Help())}
+		out := map[string]any{"arrival": cli.IDText(j.Arrival), "buddy": a.Buddy.String(), "help": cli.OrEmpty(a.Help())}
 		for name, field := range map[string]core.Field{
 			"contact": core.FieldContactBy, "motives": core.FieldMotives, "worries": core.FieldWorries, "companions": core.FieldCompanions,
 			"match_by": core.FieldMatchBy,
 		} {
 			out[name] = a.Texts[field]
 		}
-		return e.Answer(out, func(p *cli.Paper) { cli.Lines(p, a.Pairs()...) })
+		return e.Answer(out, func(p *cli.Paper) { cli.Pairs(p, a.Pairs()...) })
 	})
 }

@@ -23,8 +23,8 @@ func (c *AppealCmd) Run(e *cli.Env) error {
 	if err != nil {
 		return err
 	}
-	return e.With(func(s *sqlite.Store, me command.Me) error {
-		a, err := signup.AppealRead(e.Ctx, s, ref, me)
+	return e.WithStore(func(s *sqlite.Store, me command.Me) error {
+		a, err := signup.ReadAppeal(e.Ctx, s, ref, me)
 		if err != nil {
 			return err
 		}
@@ -46,7 +46,7 @@ func (c *AppealCmd) Run(e *cli.Env) error {
 			File    string `json:"file"`
 			Mailbox string `json:"mailbox"`
 		}{c.Out, a.Mailbox}, func(p *cli.Paper) {
-			p.F("The appeal has been saved in %s. Offers will go to %s.\n", cli.Line(c.Out), a.Mailbox)
+			p.Printf("The appeal has been saved in %s. Offers will go to %s.\n", cli.OneLine(c.Out), a.Mailbox)
 		})
 	})
 }

@@ -9,7 +9,7 @@ import (
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite"
-	"settle.example/settle/marketplace/volunteers/named"
+	"settle.example/settle/marketplace/volunteers/match"
 )
 
 // ArrangedCmd records an arrangement made outside Settle.
@@ -43,7 +43,7 @@ func (c *ArrangedCmd) chosen(e *cli.Env, s *sqlite.Store, arrival core.ID) (said
 			return err
 		}
 		for _, x := range a.Arranged {
-			if cli.Short(core.SubjectOf(x.Said)) == c.Only {
+			if cli.ShortID(core.SubjectOf(x.Said)) == c.Only {
 				said = x.Said
 				return nil
 			}
@@ -56,16 +56,16 @@ func (c *ArrangedCmd) chosen(e *cli.Env, s *sqlite.Store, arrival core.ID) (said
 // runForHelper names a buddy or mentor, or takes one of the steps that follow.
 func (c *ArrangedCmd) runForHelper(e *cli.Env, kind core.OfferKind) error {
 	chosen := slices.DeleteFunc([]bool{c.Name != "", c.Add, c.Confirm, c.Undo}, func(on bool) bool { return !on })
-	others := ArrangedCmd{Arrival: c.Arrival, What: c.What, Name: c.Name, Phone: cli.Known(c.Name != "", c.Phone), Add: c.Add, Confirm: c.Confirm, Undo: c.Undo}
+	others := ArrangedCmd{Arrival: c.Arrival, What: c.What, Name: c.Name, Phone: cli.If(c.Name != "", c.Phone), Add: c.Add, Confirm: c.Confirm, Undo: c.Undo}
 	if len(chosen) != 1 || *c != others {
 		return cli.UsageError{Err: errors.New("for a buddy or mentor, use only one of --name (with --phone), --add, --confirm and --undo")}
 	}
 	return e.WithID(e.Arrival, c.Arrival, func(s *sqlite.Store, id core.ID) error {
-		var command command.Command = named.Note{Guest: id, Kind: kind, Name: c.Name, Phone: c.Phone}
+		var command command.Command = match.NoteHelper{Guest: id, Kind: kind, Name: c.Name, Phone: c.Phone}
 		if c.Add {
-			command = named.Add{Guest: id, Kind: kind}
+			command = match.AddHelper{Guest: id, Kind: kind}
 		} else if c.Confirm {
-			command = named.Match{Guest: id, Kind: kind}
+			command = match.ConfirmHelper{Guest: id, Kind: kind}
 		}
 		if _, err := e.Do(s, command); err != nil {
 			return err
@@ -109,20 +109,20 @@ func (c *ArrangedCmd) runForGap(e *cli.Env) error {
 		return cli.UsageError{Err: errors.New("use --address only when you record a bed")}
 	}
 	return e.WithID(e.Arrival, c.Arrival, func(s *sqlite.Store, id core.ID) error {
-		var theCommand command.Command = arrivals.Arrange{Arrival: id, Gap: gap, Nights: core.Range{From: c.From, To: c.To}, Address: c.Address}
+		var cmd command.Command = arrivals.Arrange{Arrival: id, Gap: gap, Nights: core.Range{From: c.From, To: c.To}, Address: c.Address}
 		if c.Undo {
 			said, err := c.chosen(e, s, id)
 			if err != nil {
 				return err
 			}
-			theCommand = arrivals.Unarrange{Arrival: id, Gap: gap, Said: said}
+			cmd = arrivals.Unarrange{Arrival: id, Gap: gap, Said: said}
 		}
 		if taxi || c.MetBy != "" {
-			theCommand = command.Batch{Commands: []command.Command{theCommand, arrivals.EditPersonal{Arrival: id, Edit: c.setPickup}}}
+			cmd = command.Batch{Commands: []command.Command{cmd, arrivals.EditPersonal{Arrival: id, Edit: c.setPickup}}}
 		} else if c.Undo && gap == core.GapPickup {
-			theCommand = command.Batch{Commands: []command.Command{theCommand, arrivals.RemoveTaxi(id)}}
+			cmd = command.Batch{Commands: []command.Command{cmd, arrivals.RemoveTaxi(id)}}
 		}
-		if _, err := e.Do(s, theCommand); err != nil {
+		if _, err := e.Do(s, cmd); err != nil {
 			return err
 		}
 		if gap == core.GapBed && !c.Undo && c.Address == "" {

@@ -42,11 +42,11 @@ type plannedOut struct {
 	Recorded bool           `json:"recorded"`
 }
 
-func (c *plannedFlags) run(e *cli.Env, kind asplanned.Kind, theCommand string) error {
+func (c *plannedFlags) run(e *cli.Env, kind asplanned.Kind, commandName string) error {
 	if c.All && len(c.IDs) > 0 || c.Undo && len(c.IDs) == 0 {
 		return cli.UsageError{Err: errors.New("give IDs with --undo, and none with --all")}
 	}
-	return e.With(func(s *sqlite.Store, _ command.Me) error {
+	return e.WithStore(func(s *sqlite.Store, _ command.Me) error {
 		if c.Undo {
 			return c.undo(e, s, kind)
 		}
@@ -75,7 +75,7 @@ func (c *plannedFlags) run(e *cli.Env, kind asplanned.Kind, theCommand string) e
 				return err
 			}
 		}
-		return e.Answer(out, func(p *cli.Paper) { printPlanned(p, out, asplanned.Count(chosen), theCommand) })
+		return e.Answer(out, func(p *cli.Paper) { printPlanned(p, out, asplanned.Count(chosen), commandName) })
 	})
 }
 
@@ -86,19 +86,19 @@ func printPlanned(p *cli.Paper, all []plannedOut, count, command string) {
 		if x.Recorded {
 			state, recorded = "Recorded", append(recorded, id)
 		}
-		p.F("%s  %s: %s\n", id, state, cli.Line(strings.TrimSpace(x.Words+". "+strings.TrimSpace(x.Doubt+" "+x.Note))))
+		p.Printf("%s  %s: %s\n", id, state, cli.OneLine(strings.TrimSpace(x.Words+". "+strings.TrimSpace(x.Doubt+" "+x.Note))))
 	}
 	switch {
 	case len(all) == 0:
-		p.F("%s\n", asplanned.NothingDue)
+		p.Printf("%s\n", asplanned.NothingDue)
 	case len(recorded) == 0:
-		p.F("To record these, run %s with the ID at the start of each line. "+
-			"Or use --all for those that are not in doubt.\n", cli.Words(command))
+		p.Printf("To record these, run %s with the ID at the start of each line. "+
+			"Or use --all for those that are not in doubt.\n", cli.ShellLine(command))
 	default:
 		if len(recorded) < len(all) {
-			p.F("To record any of the others, run %s with the ID shown.\n", cli.Words(command))
+			p.Printf("To record any of the others, run %s with the ID shown.\n", cli.ShellLine(command))
 		}
-		p.F("You have recorded %s. To undo this, run:\n%s\n", count, cli.Words(command, "--undo", strings.Join(recorded, " ")))
+		p.Printf("You have recorded %s. To undo this, run:\n%s\n", count, cli.ShellLine(command, "--undo", strings.Join(recorded, " ")))
 	}
 }
 
@@ -140,5 +140,5 @@ func (c *plannedFlags) undo(e *cli.Env, s *sqlite.Store, kind asplanned.Kind) er
 	if _, err := e.Do(s, undo); err != nil {
 		return err
 	}
-	return e.Answer(map[string]int{"undone": len(events)}, func(p *cli.Paper) { p.F("You have undone %s.\n", asplanned.Count(events)) })
+	return e.Answer(map[string]int{"undone": len(events)}, func(p *cli.Paper) { p.Printf("You have undone %s.\n", asplanned.Count(events)) })
 }

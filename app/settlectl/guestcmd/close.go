@@ -41,9 +41,9 @@ func (c *CloseCmd) Run(e *cli.Env) error {
 			return err
 		}
 		if c.Reason == core.ReasonAddedByMistake {
-			for _, stay := range phonecall.StaysOf(&d) {
+			for _, stay := range phonecall.StaysLeftOnClosing(&d) {
 				e.Say("Their stay in %s still counts in reports and rent owed. If it never happened, run:\n    %s",
-					cli.Line(stay.Words), cli.CommandLine(stay.Remove))
+					cli.OneLine(stay.Words), cli.CommandLine(stay.Remove))
 			}
 		}
 		shared, err := sharedRooms(e, s, &d)
@@ -54,34 +54,34 @@ func (c *CloseCmd) Run(e *cli.Env) error {
 			Arrival string   `json:"arrival"`
 			Closed  bool     `json:"closed"`
 			Told    []string `json:"told"`
-		}{id.String(), true, cli.List(told)}, func(p *cli.Paper) {
+		}{id.String(), true, cli.OrEmpty(told)}, func(p *cli.Paper) {
 			switch c.Reason {
 			case core.ReasonLeft:
-				p.F("%s has left the trust. Their record has been closed.\n", cli.Line(d.Name))
+				p.Printf("%s has left the trust. Their record has been closed.\n", cli.OneLine(d.Name))
 			case core.ReasonFoundOwnHome:
-				p.F("%s has found their own home. Their record has been closed.\n", cli.Line(d.Name))
-				p.F("This ends their support, including any buddy. To record their home and continue their support instead, run:\n")
-				p.F("    settlectl reopen %[1]s\n    settlectl journey home %[1]s --own\n", cli.Short(id))
-				p.F("You will then need to ask their volunteers again.\n")
+				p.Printf("%s has found their own home. Their record has been closed.\n", cli.OneLine(d.Name))
+				p.Printf("This ends their support, including any buddy. To record their home and continue their support instead, run:\n")
+				p.Printf("    settlectl reopen %[1]s\n    settlectl journey home %[1]s --own\n", cli.ShortID(id))
+				p.Printf("You will then need to ask their volunteers again.\n")
 			case core.ReasonAddedByMistake:
-				p.F("%s was added by mistake. Their record has been closed.\n", cli.Line(d.Name))
+				p.Printf("%s was added by mistake. Their record has been closed.\n", cli.OneLine(d.Name))
 			default:
-				p.F("%s is not coming. Their record has been closed.\n", cli.Line(d.Name))
+				p.Printf("%s is not coming. Their record has been closed.\n", cli.OneLine(d.Name))
 			}
 			continuing := slices.Concat(shared, d.ClosingWarnings())
 			for _, sentence := range continuing {
-				p.F("%s\n", cli.Line(sentence))
+				p.Printf("%s\n", cli.OneLine(sentence))
 			}
 			switch {
 			case len(told) == 0:
 				return
 			case len(shared) > 0:
 			case len(continuing) > 0:
-				p.F("Their other arrangements have been cancelled.\n")
+				p.Printf("Their other arrangements have been cancelled.\n")
 			default:
-				p.F("Their requests, bookings and volunteer support have been cancelled.\n")
+				p.Printf("Their requests, bookings and volunteer support have been cancelled.\n")
 			}
-			p.F("To see if you need to contact %s, run: settlectl today\n", cli.Line(plural.And(told)))
+			p.Printf("To see if you need to contact %s, run: settlectl today\n", cli.OneLine(plural.And(told)))
 		})
 	})
 }

@@ -5,7 +5,6 @@ import (
 	"strings"
 
 	"settle.example/settle/app/settlectl/cli"
-	"settle.example/settle/app/settlectl/safetycmd"
 	"settle.example/settle/internal/written"
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/command"
@@ -57,19 +56,19 @@ type colleagueOut struct {
 }
 
 func colleagueRow(c *match.Colleague) colleagueOut {
-	return colleagueOut{c.Colleague.String(), c.Name, c.Org, c.Group, cli.List(c.Helpers)}
+	return colleagueOut{c.Colleague.String(), c.Name, c.Org, c.Group, cli.OrEmpty(c.Helpers)}
 }
 
 // Run lists them.
 func (*colleagueListCmd) Run(e *cli.Env) error {
-	return e.With(func(s *sqlite.Store, _ command.Me) error {
+	return e.WithStore(func(s *sqlite.Store, _ command.Me) error {
 		all, err := match.Read(e.Ctx, s, match.Colleagues, "")
 		if err != nil {
 			return err
 		}
 		out, cells := []colleagueOut{}, [][]string{}
 		for _, c := range all {
-			out, cells = append(out, colleagueRow(&c)), append(cells, []string{cli.Short(c.Colleague), c.Name, c.Org, strings.Join(c.Helpers, ", ")})
+			out, cells = append(out, colleagueRow(&c)), append(cells, []string{cli.ShortID(c.Colleague), c.Name, c.Org, strings.Join(c.Helpers, ", ")})
 		}
 		return e.Answer(out, func(p *cli.Paper) { cli.Table(p, "COLLEAGUE|NAME|ORGANISATION|VOLUNTEERS", cells) })
 	})
@@ -77,13 +76,13 @@ func (*colleagueListCmd) Run(e *cli.Env) error {
 
 // Run adds one.
 func (c *colleagueAddCmd) Run(e *cli.Env) error {
-	return e.With(func(s *sqlite.Store, _ command.Me) error { return c.save(e, s, arrivals.RecordColleague{}) })
+	return e.WithStore(func(s *sqlite.Store, _ command.Me) error { return c.save(e, s, arrivals.RecordColleague{}) })
 }
 
 // Run changes what is given.
 func (c *colleagueChangeCmd) Run(e *cli.Env) error {
-	return e.With(func(s *sqlite.Store, _ command.Me) error {
-		was, err := safetycmd.RecordedColleague(e, s, c.Colleague)
+	return e.WithStore(func(s *sqlite.Store, _ command.Me) error {
+		was, err := cli.FindColleague(e, s, c.Colleague)
 		if err != nil {
 			return err
 		}
@@ -96,10 +95,10 @@ func (f *colleagueFlags) save(e *cli.Env, s *sqlite.Store, record arrivals.Recor
 		record.Personal.Given, record.Personal.Family = written.Person(*f.Name)
 	}
 	record.Org = cmp.Or(string(f.Org), record.Org)
-	safetycmd.SetIfGiven(&record.Personal.Phone, f.Phone)
-	safetycmd.SetIfGiven(&record.ContactBy, f.Contact)
-	safetycmd.SetIfGiven(&record.Manager, f.Manager)
-	safetycmd.SetIfGiven(&record.MatchBy, f.MatchBy)
+	cli.SetIfGiven(&record.Personal.Phone, f.Phone)
+	cli.SetIfGiven(&record.ContactBy, f.Contact)
+	cli.SetIfGiven(&record.Manager, f.Manager)
+	cli.SetIfGiven(&record.MatchBy, f.MatchBy)
 	if f.Email != nil {
 		if record.Personal.Email, err = command.CheckEmail(*f.Email); err != nil {
 			return err
@@ -115,23 +114,23 @@ func (f *colleagueFlags) save(e *cli.Env, s *sqlite.Store, record arrivals.Recor
 	if err != nil {
 		return err
 	}
-	saved, err := safetycmd.RecordedColleague(e, s, receipt.Subjects[0].String())
+	saved, err := cli.FindColleague(e, s, receipt.Subjects[0].String())
 	if err != nil {
 		return err
 	}
-	return e.Answer(colleagueRow(saved), func(p *cli.Paper) { cli.Lines(p, "Colleague", saved.Colleague.String(), "Name", saved.Name) })
+	return e.Answer(colleagueRow(saved), func(p *cli.Paper) { cli.Pairs(p, "Colleague", saved.Colleague.String(), "Name", saved.Name) })
 }
 
 // Run removes one.
 func (c *colleagueRemoveCmd) Run(e *cli.Env) error {
-	return e.With(func(s *sqlite.Store, _ command.Me) error {
-		was, err := safetycmd.RecordedColleague(e, s, c.Colleague)
+	return e.WithStore(func(s *sqlite.Store, _ command.Me) error {
+		was, err := cli.FindColleague(e, s, c.Colleague)
 		if err == nil {
 			_, err = e.Do(s, match.RemoveColleague{Colleague: was.Colleague})
 		}
 		if err != nil {
 			return err
 		}
-		return e.Answer(colleagueRow(was), func(p *cli.Paper) { p.F("Removed %s.\n", cli.Line(was.Name)) })
+		return e.Answer(colleagueRow(was), func(p *cli.Paper) { p.Printf("Removed %s.\n", cli.OneLine(was.Name)) })
 	})
 }

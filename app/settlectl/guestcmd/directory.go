@@ -2,25 +2,24 @@ package guestcmd
 
 import (
 	"cmp"
-	"errors"
 	"fmt"
 	"strings"
 
 	"settle.example/settle/app/settlectl/cli"
-	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/directory"
 	"settle.example/settle/marketplace/sqlite"
 )
 
-func (f OwnerFlag) WithDirectory(e *cli.Env, do func(*sqlite.Store, *directory.Directory) error) error {
-	return f.with(e, func(s *sqlite.Store, org string) error {
-		d, err := s.Directory(e.Ctx, org)
-		if err != nil {
-			return err
-		}
-		return do(s, d)
-	})
+// DirectoryCmd searches and changes the directory.
+type DirectoryCmd struct {
+	Search  directorySearchCmd  `cmd:"" default:"withargs" help:"List or search the directory. This is the default."`
+	Add     directoryAddCmd     `cmd:"" help:"Add an entry. All members can see it, and it will appear in arrival packs."`
+	Edit    directoryEditCmd    `cmd:"" help:"Change an entry. To remove a detail, leave its option empty, such as --phone \"\"."`
+	Remove  directoryRemoveCmd  `cmd:"" help:"Remove an entry."`
+	Restore directoryRestoreCmd `cmd:"" help:"Restore a removed entry."`
+	Export  directoryExportCmd  `cmd:"" help:"Save your organisation's own entries as a spreadsheet that you can edit and import."`
+	Erase   directoryEraseCmd   `cmd:"" name:"erase-removed" help:"Permanently erase removed entries, and earlier versions of entries, from every computer. Only coordinators can do this."`
 }
 
 type categoryFlag struct {
@@ -74,26 +73,26 @@ func printDirectoryItem(e *cli.Env, p *cli.Paper, it directory.Item) {
 	case it.Past(core.DateOf(e.Time())):
 		it.Name += " (past event)"
 	}
-	p.F("%s  %s\n", cli.Short(it.ID), cli.Line(it.Name))
+	p.Printf("%s  %s\n", cli.ShortID(it.ID), cli.OneLine(it.Name))
 	for _, text := range append(strings.Split(it.Description, "\n"), it.Contacts()...) {
 		if text != "" {
-			p.F("    %s\n", cli.Line(text))
+			p.Printf("    %s\n", cli.OneLine(text))
 		}
 	}
 	if it.Source != "" {
-		p.F("    Source: %s\n", it.Source)
+		p.Printf("    Source: %s\n", it.Source)
 	}
 }
 
-type DirectorySearchCmd struct {
+type directorySearchCmd struct {
 	Words []string `arg:"" optional:"" help:"Words to search for."`
-	OwnerFlag
+	cli.OwnerFlag
 	categoryFlag
 	All bool `help:"Include past events and removed entries."`
 }
 
 // Run lists the matching entries.
-func (c *DirectorySearchCmd) Run(e *cli.Env) error {
+func (c *directorySearchCmd) Run(e *cli.Env) error {
 	category, err := c.parse()
 	if err != nil {
 		return err
@@ -106,151 +105,16 @@ func (c *DirectorySearchCmd) Run(e *cli.Env) error {
 		}
 		return e.Answer(out, func(p *cli.Paper) {
 			if len(found) == 0 {
-				p.F("No entries match your search.\n")
+				p.Printf("No entries match your search.\n")
 			}
 			gap := ""
 			for i, it := range found {
 				if i == 0 || it.Category != found[i-1].Category {
-					p.F("%s%s\n", gap, strings.TrimSpace(it.Category.Label()+"\n"+it.Category.Advice()))
+					p.Printf("%s%s\n", gap, strings.TrimSpace(it.Category.Label()+"\n"+it.Category.Advice()))
 					gap = "\n"
 				}
 				printDirectoryItem(e, p, it)
 			}
-		})
-	})
-}
-
-// directoryFlags holds an entry's details. A flag that is not given changes nothing.
-type directoryFlags struct {
-	Name *string `placeholder:"TEXT" help:"Name of the service, group or event."`
-	categoryFlag
-	Description *string   `placeholder:"TEXT" help:"A description of what is offered and who it is for."`
-	Phone       *string   `placeholder:"TEXT" help:"Phone number."`
-	Email       *string   `placeholder:"TEXT" help:"Email address."`
-	Website     *string   `placeholder:"TEXT" help:"Website address."`
-	Address     *string   `placeholder:"TEXT" help:"Address or meeting place."`
-	Date        core.Date `placeholder:"DATE" help:"The date of the event, or its first day. The event is hidden when it is over."`
-	LastDay     core.Date `placeholder:"DATE" help:"The last day of an event that lasts several days. To make it a 1-day event again, enter its first day."`
-	Times       *string   `placeholder:"TEXT" help:"Opening hours or meeting times."`
-}
-
-func (f *directoryFlags) applyTo(it *directory.Item) error {
-	category, err := f.parse()
-	if it.Category = cmp.Or(category, it.Category); it.Category != directory.Event || !f.Date.IsZero() {
-		it.Date = f.Date
-	}
-	if it.Category != directory.Event || !f.LastDay.IsZero() {
-		it.LastDay = f.LastDay
-	}
-	for detail, flag := range map[*string]*string{
-		&it.Name: f.Name, &it.Description: f.Description, &it.Phone: f.Phone, &it.Email: f.Email,
-		&it.Website: f.Website, &it.Address: f.Address, &it.Times: f.Times,
-	} {
-		if flag != nil {
-			*detail = *flag
-		}
-	}
-	return err
-}
-
-type DirectoryAddCmd struct {
-	directoryFlags
-	OwnerFlag
-}
-
-// Run adds it, as a service or an event unless the category is given.
-func (c *DirectoryAddCmd) Run(e *cli.Env) error {
-	if c.Name == nil {
-		return cli.UsageError{Err: errors.New("enter a name with --name")}
-	}
-	return c.saveItem(e, func(*directory.Directory) (it directory.Item, err error) {
-		if it.Category = directory.Service; !c.Date.IsZero() {
-			it.Category = directory.Event
-		}
-		err = c.applyTo(&it)
-		return it, err
-	})
-}
-
-func (f OwnerFlag) saveItem(e *cli.Env, item func(*directory.Directory) (directory.Item, error)) error {
-	return f.with(e, func(s *sqlite.Store, org string) error {
-		d, err := s.Directory(e.Ctx, org)
-		if err != nil {
-			return err
-		}
-		it, err := item(d)
-		if err != nil {
-			return err
-		}
-		save := d.Save(it)
-		if _, err := e.Do(s, save); err != nil {
-			return err
-		}
-		if d.Inherits(it.ID) && org != "" {
-			e.Say("This change only applies to %s. A coordinator can change the entry for everyone with --org system.", org)
-		}
-		if d, err = s.Directory(e.Ctx, org); err != nil {
-			return err
-		}
-		it, _ = d.Item(save.Item.ID)
-		return e.Answer(directoryItemOf(it), func(p *cli.Paper) { printDirectoryItem(e, p, it) })
-	})
-}
-
-type directoryEntryArg struct {
-	Entry string `arg:"" help:"The ID of the entry. You can enter just the first 6 characters."`
-	OwnerFlag
-}
-
-func (a directoryEntryArg) change(e *cli.Env, edit func(*directory.Item) error) error {
-	return a.saveItem(e, func(d *directory.Directory) (directory.Item, error) {
-		all := d.Find(directory.Filter{All: true})
-		id, err := cli.Pick("an entry", a.Entry, func(offset int) ([]core.ID, error) {
-			return cli.Ids(all[offset:], nil, func(it directory.Item) core.ID { return it.ID })
-		})
-		it, ok := d.Item(id)
-		if err != nil || !ok {
-			return it, cmp.Or[error](err, core.Errorf(core.NotFound, "This entry is not in the directory. "+
-				"Check the ID, and the organisation you entered with --org."))
-		}
-		err = edit(&it)
-		return it, err
-	})
-}
-
-type DirectoryEditCmd struct {
-	directoryEntryArg
-	directoryFlags
-}
-
-// Run changes it.
-func (c *DirectoryEditCmd) Run(e *cli.Env) error { return c.change(e, c.applyTo) }
-
-type DirectoryRemoveCmd struct{ directoryEntryArg }
-
-// Run removes it.
-func (c *DirectoryRemoveCmd) Run(e *cli.Env) error {
-	return c.change(e, func(it *directory.Item) error { it.Removed = true; return nil })
-}
-
-type DirectoryRestoreCmd struct{ directoryEntryArg }
-
-// Run restores it.
-func (c *DirectoryRestoreCmd) Run(e *cli.Env) error {
-	return c.change(e, func(it *directory.Item) error { it.Removed = false; return nil })
-}
-
-type DirectoryEraseCmd struct{}
-
-// Run erases them.
-func (*DirectoryEraseCmd) Run(e *cli.Env) error {
-	return e.With(func(s *sqlite.Store, _ command.Me) error {
-		r, err := e.Do(s, directory.EraseHistory{})
-		if err != nil {
-			return err
-		}
-		return e.Answer(map[string]bool{"erased": len(r.Refs) > 0}, func(p *cli.Paper) {
-			p.F("All removed entries and earlier versions have been erased.\n")
 		})
 	})
 }

@@ -53,7 +53,7 @@ func (c *GapsCmd) filter(e *cli.Env) (f arrivals.GapFilter, err error) {
 func (c *GapsCmd) read(e *cli.Env, s *sqlite.Store, me command.Me, f arrivals.GapFilter) (gaps arrivals.GapList, _ error) {
 	coordinates := me.Roles.Has(core.RoleCoordinator)
 	if !c.AllTrusts {
-		if coordinates && f.Org == "" && !e.Json {
+		if coordinates && f.Org == "" && !e.JSON {
 			e.Say("This list covers the people you support. To see every trust, add --all-trusts.")
 		}
 		return s.Gaps(e.Ctx, f)
@@ -74,8 +74,8 @@ func (c *GapsCmd) Run(e *cli.Env) error {
 	if err != nil {
 		return err
 	}
-	CollectLessOften()
-	return e.With(func(s *sqlite.Store, me command.Me) error {
+	cli.CollectLessOften()
+	return e.WithStore(func(s *sqlite.Store, me command.Me) error {
 		sayWhichArrivals(e, me)
 		gaps, err := c.read(e, s, me, f)
 		if err != nil {
@@ -91,23 +91,23 @@ func (c *GapsCmd) Run(e *cli.Env) error {
 		out := []gapOut{}
 		var rows [][]string
 		for _, r := range gaps.Rows {
-			act := cmp.Or(cli.CommandLine(r.Act.Do), cli.Words("journey", cli.Short(r.Arrival)))
+			act := cmp.Or(cli.CommandLine(r.Act.Do), cli.ShellLine("journey", cli.ShortID(r.Arrival)))
 			out = append(out, gapOut{
-				cli.IdText(r.Arrival), r.Name, landing(r.Lands), cli.List(r.Missing()), r.Act.Label, act, cli.List(r.Late), core.MayLackTime(r.Lands),
+				cli.IDText(r.Arrival), r.Name, landing(r.Lands), cli.OrEmpty(r.Missing()), r.Act.Label, act, cli.OrEmpty(r.Late), core.MayLackTime(r.Lands),
 				r.Colleague,
 			})
-			rows = append(rows, []string{cli.Short(r.Arrival), r.When(core.InstantOf(e.Time())), r.Name, r.Summary(), act})
+			rows = append(rows, []string{cli.ShortID(r.Arrival), r.When(core.InstantOf(e.Time())), r.Name, r.Summary(), act})
 		}
 		return e.Answer(out, func(p *cli.Paper) {
-			if p.F("%s.\n", gaps.Headline()); len(rows) > 0 {
+			if p.Printf("%s.\n", gaps.Headline()); len(rows) > 0 {
 				cli.Table(p, "ARRIVAL|ARRIVES|NAME|STILL NEEDED|SUGGESTED ACTION", rows)
 				return
 			}
 			for _, r := range gaps.Next {
-				p.F("%s arrives on %s.\n", cli.Line(r.Name), core.LandingWords(r.Lands, "2 January 2006"))
+				p.Printf("%s arrives on %s.\n", cli.OneLine(r.Name), core.LandingWords(r.Lands, "2 January 2006"))
 			}
 			if len(gaps.Next) > 0 {
-				p.F("This list does not check packs. To see who is ready to travel, run %s.\n", cli.Words("arrivals"))
+				p.Printf("This list does not check packs. To see who is ready to travel, run %s.\n", cli.ShellLine("arrivals"))
 			}
 		})
 	})

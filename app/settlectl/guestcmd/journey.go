@@ -15,18 +15,18 @@ import (
 
 // JourneyCmd shows and ticks the steps of an arrival.
 type JourneyCmd struct {
-	Show       journeyShowCmd `cmd:"" default:"withargs" help:"Show an arrival's steps. This is the default."`
-	Done       doneCmd        `cmd:"" help:"Mark a step as done."`
-	NotNeeded  notNeededCmd   `cmd:"" help:"Mark a step as not needed."`
-	Plan       planCmd        `cmd:"" help:"Set the planned date for a step. You can also set these dates: start (first working day), registration (professional registration), children (when their children arrive), heard (when you last heard from them) or away (the date they are away until)."`
-	Undo       untickCmd      `cmd:"" help:"Mark a step as not done."`
-	NoAnswer   noAnswerCmd    `cmd:"" help:"Record that you phoned an arrival to check in, and nobody answered."`
-	FollowedUp followedUpCmd  `cmd:"" help:"Mark an email from an arrival as followed up, so that it is no longer a task."`
-	Home       nextHomeCmd    `cmd:"" help:"Show or record where someone will live next, and who their guarantor is."`
-	Letter     agentLetterCmd `cmd:"" help:"Save a letter for a letting agent or bank, for you to sign."`
-	Stage      stageCmd       `cmd:"" help:"Show or record how far someone has got towards professional registration."`
-	Guarantees guaranteesCmd  `cmd:"" help:"List the people for whom your trust is, or has been asked to be, a guarantor."`
-	Template   templateCmd    `cmd:"" help:"Show the steps that a trust uses, or edit them in a spreadsheet."`
+	Show       journeyShowCmd      `cmd:"" default:"withargs" help:"Show an arrival's steps. This is the default."`
+	Done       journeyDoneCmd      `cmd:"" help:"Mark a step as done."`
+	NotNeeded  journeyNotNeededCmd `cmd:"" help:"Mark a step as not needed."`
+	Plan       journeyPlanCmd      `cmd:"" help:"Set the planned date for a step. You can also set these dates: start (first working day), registration (professional registration), children (when their children arrive), heard (when you last heard from them) or away (the date they are away until)."`
+	Undo       journeyUntickCmd    `cmd:"" help:"Mark a step as not done."`
+	NoAnswer   noAnswerCmd         `cmd:"" help:"Record that you phoned an arrival to check in, and nobody answered."`
+	FollowedUp followedUpCmd       `cmd:"" help:"Mark an email from an arrival as followed up, so that it is no longer a task."`
+	Home       nextHomeCmd         `cmd:"" help:"Show or record where someone will live next, and who their guarantor is."`
+	Letter     agentLetterCmd      `cmd:"" help:"Save a letter for a letting agent or bank, for you to sign."`
+	Stage      stageCmd            `cmd:"" help:"Show or record how far someone has got towards professional registration."`
+	Guarantees guaranteesCmd       `cmd:"" help:"List the people for whom your trust is, or has been asked to be, a guarantor."`
+	Template   journeyTemplateCmd  `cmd:"" help:"Show the steps that a trust uses, or edit them in a spreadsheet."`
 }
 
 // arrivalArg is the arrival that a command is about.
@@ -39,7 +39,7 @@ type journeyEdit func(*sqlite.Store, *arrivals.Journey) ([]command.Command, erro
 
 // withJourneys edits the journeys of some arrivals in one act, then shows the first as it stands.
 func withJourneys(e *cli.Env, arrivals []string, edit journeyEdit, show func(*arrivals.Journey) error) error {
-	return e.With(func(s *sqlite.Store, _ command.Me) error {
+	return e.WithStore(func(s *sqlite.Store, _ command.Me) error {
 		var batch command.Batch
 		var first core.ID
 		for _, arrival := range arrivals {
@@ -80,7 +80,7 @@ type journeyOut struct {
 	Steps   []journeyStepOut     `json:"steps"`
 	Days    map[string]core.Date `json:"days"`
 	Stopped bool                 `json:"stopped,omitempty"`
-	TriesOut
+	cli.TriesOut
 
 	Left    core.Date `json:"left_on,omitzero"`
 	LeftWhy string    `json:"left_why,omitempty"`
@@ -110,7 +110,7 @@ func (c *journeyShowCmd) Run(e *cli.Env) error {
 
 // showJourney prints all steps as JSON. As text it prints only the named one, if any.
 func showJourney(e *cli.Env, j *arrivals.Journey, key string) error {
-	out := journeyOut{cli.IdText(j.Arrival), []journeyStepOut{}, j.Days, j.Stopped, TriesOf(j.Tries), j.Left, j.LeftWhy}
+	out := journeyOut{cli.IDText(j.Arrival), []journeyStepOut{}, j.Days, j.Stopped, cli.TriesOf(j.Tries), j.Left, j.LeftWhy}
 	var rows [][]string
 	for _, s := range j.Steps {
 		step := journeyStepOut{s.Key, s.Title, s.Phase, &s.Due, s.Status, s.Who, s.Floor, s.About, s.Private, s.On, s.ByName, s.Changed, s.Untracked}
@@ -118,22 +118,22 @@ func showJourney(e *cli.Env, j *arrivals.Journey, key string) error {
 			step.Due = nil
 		}
 		if out.Steps = append(out.Steps, step); key == "" && !s.Untracked || key == s.Key {
-			rows = append(rows, []string{s.Phase.Label(), s.Key, cli.Yes(s.Floor), s.Who, s.Note(j.Today), s.Title})
+			rows = append(rows, []string{s.Phase.Label(), s.Key, cli.YesOrBlank(s.Floor), s.Who, s.Note(j.Today), s.Title})
 		}
 	}
 	return e.Answer(out, func(p *cli.Paper) {
 		if !j.Left.IsZero() {
-			p.F("%s\n", cli.Line(j.LeavingWords()))
+			p.Printf("%s\n", cli.OneLine(j.LeavingWords()))
 		}
 		if j.Stopped {
-			p.F("This person's support has ended, so you will not get any more reminders about their steps.\n")
+			p.Printf("This person's support has ended, so you will not get any more reminders about their steps.\n")
 		}
 		if j.Tries.Count > 0 {
-			p.F("Phone calls: %s\n", j.Tries.Words(j.Today))
+			p.Printf("Phone calls: %s\n", j.Tries.Words(j.Today))
 		}
 		for _, day := range arrivals.JourneyDays {
 			if key == day || key == "" && !j.Days[day].IsZero() {
-				p.F("%s: %s\n", arrivals.DayLabel(day), j.Days[day].Long())
+				p.Printf("%s: %s\n", arrivals.DayLabel(day), j.Days[day].Long())
 			}
 		}
 		if len(rows) > 0 {
@@ -149,16 +149,16 @@ type tickArgs struct {
 }
 
 type (
-	doneCmd      struct{ tickArgs }
-	notNeededCmd struct{ tickArgs }
-	planCmd      struct{ tickArgs }
-	untickCmd    struct{ tickArgs }
+	journeyDoneCmd      struct{ tickArgs }
+	journeyNotNeededCmd struct{ tickArgs }
+	journeyPlanCmd      struct{ tickArgs }
+	journeyUntickCmd    struct{ tickArgs }
 )
 
-func (c *doneCmd) Run(e *cli.Env) error      { return c.tick(e, core.StepDone) }
-func (c *notNeededCmd) Run(e *cli.Env) error { return c.tick(e, core.StepNotNeeded) }
-func (c *planCmd) Run(e *cli.Env) error      { return c.tick(e, core.StepPlanned) }
-func (c *untickCmd) Run(e *cli.Env) error    { return c.tick(e, core.StepOpen) }
+func (c *journeyDoneCmd) Run(e *cli.Env) error      { return c.tick(e, core.StepDone) }
+func (c *journeyNotNeededCmd) Run(e *cli.Env) error { return c.tick(e, core.StepNotNeeded) }
+func (c *journeyPlanCmd) Run(e *cli.Env) error      { return c.tick(e, core.StepPlanned) }
+func (c *journeyUntickCmd) Run(e *cli.Env) error    { return c.tick(e, core.StepOpen) }
 
 // day reads --on. For what has happened, a day without a year is the last such day.
 func (c *tickArgs) day(e *cli.Env, state core.StepState) (core.Date, error) {
@@ -181,16 +181,16 @@ func (c *tickArgs) tick(e *cli.Env, state core.StepState) error {
 		switch s := j.Step(c.Step); {
 		case !j.MayTick: // the command says who may
 		case s == nil && !slices.Contains(arrivals.JourneyDays, c.Step):
-			return nil, core.Errorf(core.Invalid, "This arrival has no step called %q. To see their steps, run: %s", cli.Clip(c.Step), cli.Words("journey", cli.Short(j.Arrival)))
+			return nil, core.Errorf(core.Invalid, "This arrival has no step called %q. To see their steps, run: %s", cli.Clip(c.Step), cli.ShellLine("journey", cli.ShortID(j.Arrival)))
 		case s != nil && s.Known && s.Status == arrivals.StatusDone:
 			e.Say("You cannot change this step, because Settle marked it as done automatically.")
 			return nil, nil
 		case s != nil && state == core.StepDone && s.Status == arrivals.StatusDone && s.Changed == "" && on > s.On:
 			e.Say("This step was already marked as done on an earlier date, and Settle has kept that date. "+
-				"To change the date, first run: %s", cli.Words("journey undo", cli.Short(j.Arrival), c.Step))
+				"To change the date, first run: %s", cli.ShellLine("journey undo", cli.ShortID(j.Arrival), c.Step))
 		}
 		if c.Step == core.DayStart && (state == core.StepDone || state == core.StepPlanned && !on.IsZero()) {
-			return []command.Command{arrivals.Start{Arrival: j.Arrival, FirstDay: cmp.Or(on, j.Today)}}, nil
+			return []command.Command{arrivals.SetFirstWorkingDay{Arrival: j.Arrival, FirstDay: cmp.Or(on, j.Today)}}, nil
 		}
 		tick := j.Tick(c.Step, state, on)
 		if c.Step == core.StepPack && state == core.StepDone && j.Leads {

@@ -29,7 +29,7 @@ func (c *agentLetterCmd) Run(e *cli.Env) error {
 			return err
 		}
 		if word := report.Unprintable(letter); word != "" && format == "pdf" {
-			return core.Errorf(core.Invalid, "A PDF cannot show “%s”. Use a file name that ends in .html.", cli.Line(word))
+			return core.Errorf(core.Invalid, "A PDF cannot show “%s”. Use a file name that ends in .html.", cli.OneLine(word))
 		}
 		warning, err := pack.LetterWarning(e.Ctx, s, id, e.Time())
 		if err != nil {
@@ -48,7 +48,7 @@ func (c *agentLetterCmd) Run(e *cli.Env) error {
 		return e.Answer(struct {
 			File string `json:"file"`
 		}{c.Out}, func(p *cli.Paper) {
-			p.F("Saved %s. Check it, sign it and give it to the person it is about.\n", cli.Line(c.Out))
+			p.Printf("Saved %s. Check it, sign it and give it to the person it is about.\n", cli.OneLine(c.Out))
 		})
 	})
 }

@@ -55,7 +55,7 @@ func (c *nextHomeCmd) Run(e *cli.Env) error {
 			From      core.Date `json:"from,omitzero"`
 			Guarantor string    `json:"guarantor"`
 			Org       string    `json:"org,omitempty"`
-		}{cli.IdText(j.Arrival), j.StayEnds, h.State.String(), h.From, h.Guarantor.String(), h.Org}, func(p *cli.Paper) {
+		}{cli.IDText(j.Arrival), j.StayEnds, h.State.String(), h.From, h.Guarantor.String(), h.Org}, func(p *cli.Paper) {
 			var ends, from string
 			if !j.StayEnds.IsZero() && h.State != core.HomeNotNeeded {
 				ends = j.StayEnds.Long()
@@ -63,7 +63,7 @@ func (c *nextHomeCmd) Run(e *cli.Env) error {
 			if !h.From.IsZero() {
 				from = h.From.Long()
 			}
-			cli.Lines(p, "Stay ends", ends, "Next home", h.State.Label(), "From", from, "Guarantor", h.Guarantor.Label(), "Organisation", h.Org)
+			cli.Pairs(p, "Stay ends", ends, "Next home", h.State.Label(), "From", from, "Guarantor", h.Guarantor.Label(), "Organisation", h.Org)
 		})
 	})
 }
@@ -86,6 +86,6 @@ func (c *stageCmd) Run(e *cli.Env) error {
 	}, func(j *arrivals.Journey) error {
 		return e.Answer(struct {
 			Stage string `json:"stage"`
-		}{j.Stage.String()}, func(p *cli.Paper) { cli.Lines(p, "Stage of registration", j.Stage.Label()) })
+		}{j.Stage.String()}, func(p *cli.Paper) { cli.Pairs(p, "Stage of registration", j.Stage.Label()) })
 	})
 }

@@ -8,7 +8,6 @@ import (
 	"time"
 
 	"settle.example/settle/app/settlectl/cli"
-	"settle.example/settle/app/settlectl/safetycmd"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
@@ -50,13 +49,13 @@ type candidateOut struct {
 
 func candidateRow(c match.Candidate, wish string) candidateOut {
 	return candidateOut{
-		c.Offer.String(), c.Person.String(), c.Name, c.Points, cli.List(c.Reasons), wish, c.Title, c.Note, cli.ClearanceOut{Unapproved: c.Unapproved},
+		c.Offer.String(), c.Person.String(), c.Name, c.Points, cli.OrEmpty(c.Reasons), wish, c.Title, c.Note, cli.ClearanceOut{Unapproved: c.Unapproved},
 	}
 }
 
 // Run lists them, the best first.
 func (c *VolunteersCmd) Run(e *cli.Env) error {
-	guest := func(s *sqlite.Store, typed string) (core.ID, error) { return safetycmd.ArrivalOrColleague(e, s, typed) }
+	guest := func(s *sqlite.Store, typed string) (core.ID, error) { return cli.FindArrivalOrColleague(e, s, typed) }
 	return e.WithID(guest, c.Arrival, func(s *sqlite.Store, id core.ID) error {
 		ranking, err := match.Read(e.Ctx, s, match.Rank, match.Need{Arrival: id, Kind: c.Kind, At: instantOrZero(c.At)})
 		if err != nil {
@@ -64,13 +63,13 @@ func (c *VolunteersCmd) Run(e *cli.Env) error {
 		}
 		for _, remark := range []string{match.WishWords(ranking.Wish), ranking.Caution, ranking.Why} {
 			if remark != "" {
-				e.Say("%s.", cli.Line(remark))
+				e.Say("%s.", cli.OneLine(remark))
 			}
 		}
 		out, cells := []candidateOut{}, [][]string{}
 		for _, x := range ranking.Candidates {
 			out = append(out, candidateRow(x, ranking.Wish))
-			cells = append(cells, []string{cli.Short(x.Offer), x.Name, fmt.Sprint(x.Points), strings.Join(x.Reasons, " · "), x.Unapproved, x.Title, x.Note})
+			cells = append(cells, []string{cli.ShortID(x.Offer), x.Name, fmt.Sprint(x.Points), strings.Join(x.Reasons, " · "), x.Unapproved, x.Title, x.Note})
 		}
 		return e.Answer(out, func(p *cli.Paper) { cli.Table(p, "OFFER|VOLUNTEER|POINTS|WHY|CHECK|TITLE|NOTE", cells) })
 	})
@@ -115,8 +114,8 @@ func (c *MatchCmd) Run(e *cli.Env) error {
 	if !c.To.IsZero() && c.To <= c.From {
 		return cli.UsageError{Err: errors.New("--to must be after --from")}
 	}
-	CollectLessOften()
-	return cli.UnsentIfStopped(e.With(func(s *sqlite.Store, _ command.Me) error {
+	cli.CollectLessOften()
+	return cli.UnsentIfStopped(e.WithStore(func(s *sqlite.Store, _ command.Me) error {
 		choice, err := c.choice(e, s)
 		if err != nil {
 			return err
@@ -146,7 +145,7 @@ func (c *MatchCmd) Run(e *cli.Env) error {
 		p.DropRefused(refusals)
 		e.Say("%s %s made. To see the volunteers’ replies, run settlectl searches.",
 			p.Summary(), plural.Of(len(ask.Requests)-len(refusals), "request"))
-		SayWhoToPhone(e, s, command.TaskAnswerPairing)
+		cli.SayWhoToPhone(e, s, command.TaskAnswerPairing)
 		if err := showMatches(e, p); err != nil || len(refusals) == 0 {
 			return err
 		}
@@ -157,7 +156,7 @@ func (c *MatchCmd) Run(e *cli.Env) error {
 func (c *MatchCmd) choice(e *cli.Env, s *sqlite.Store) (choice match.Choice, err error) {
 	choice = match.Choice{Kind: c.Kind, At: instantOrZero(c.At), From: c.From, To: c.To, Org: string(c.Org)}
 	if !slices.Contains(c.Arrivals, "all") {
-		guest := func(s *sqlite.Store, typed string) (core.ID, error) { return safetycmd.ArrivalOrColleague(e, s, typed) }
+		guest := func(s *sqlite.Store, typed string) (core.ID, error) { return cli.FindArrivalOrColleague(e, s, typed) }
 		if choice.Arrivals, err = cli.ResolveEach(s, c.Arrivals, guest); err != nil {
 			return choice, err
 		}
@@ -165,7 +164,7 @@ func (c *MatchCmd) choice(e *cli.Env, s *sqlite.Store) (choice match.Choice, err
 	choice.Order = map[core.ID][]core.ID{}
 	for _, typed := range c.Pin {
 		who, which, _ := strings.Cut(typed, "=")
-		id, err := safetycmd.ArrivalOrColleague(e, s, who)
+		id, err := cli.FindArrivalOrColleague(e, s, who)
 		if err == nil {
 			choice.Order[id], err = cli.ResolveEach(s, []string{which}, e.Offer)
 		}
@@ -182,12 +181,12 @@ func showMatches(e *cli.Env, proposal *match.Proposal) error {
 		first := l.Volunteers[0]
 		out.Matched = append(out.Matched, matchedOut{l.Arrival.String(), l.Name, candidateRow(first, l.Wish)})
 		cells = append(cells, []string{
-			cli.Short(l.Arrival), l.Name, l.When(), first.Name, strings.Join(first.Reasons, " · "), first.Unapproved,
+			cli.ShortID(l.Arrival), l.Name, l.When(), first.Name, strings.Join(first.Reasons, " · "), first.Unapproved,
 		})
 	}
 	for _, l := range proposal.Unmatched {
 		out.Unmatched = append(out.Unmatched, unmatchedOut{l.Arrival.String(), l.Name, l.Why})
-		cells = append(cells, []string{cli.Short(l.Arrival), l.Name, l.When(), "None", l.Why, ""})
+		cells = append(cells, []string{cli.ShortID(l.Arrival), l.Name, l.When(), "None", l.Why, ""})
 	}
 	var shortages [][]string
 	for _, x := range proposal.Recruit {
@@ -196,7 +195,7 @@ func showMatches(e *cli.Env, proposal *match.Proposal) error {
 	return e.Answer(out, func(p *cli.Paper) {
 		cli.Table(p, "ARRIVAL|NAME|ARRIVES|VOLUNTEER|WHY|CHECK", cells)
 		if len(shortages) > 0 {
-			p.F("\n")
+			p.Printf("\n")
 			cli.Table(p, "VOLUNTEERS TO RECRUIT|PEOPLE WAITING", shortages)
 		}
 	})
@@ -219,7 +218,7 @@ type searchForHelpOut struct {
 
 // Run stops those that are named, and lists the searches.
 func (c *SearchesCmd) Run(e *cli.Env) error {
-	return e.With(func(s *sqlite.Store, _ command.Me) error {
+	return e.WithStore(func(s *sqlite.Store, _ command.Me) error {
 		if err := c.stop(e, s); err != nil {
 			return err
 		}
@@ -233,7 +232,7 @@ func (c *SearchesCmd) Run(e *cli.Env) error {
 			for _, answer := range x.Open {
 				row.Pairings = append(row.Pairings, answer.Pairing.String())
 			}
-			out, cells = append(out, row), append(cells, []string{cli.Short(x.Arrival), x.Name, x.Kind.Label(), x.Words})
+			out, cells = append(out, row), append(cells, []string{cli.ShortID(x.Arrival), x.Name, x.Kind.Label(), x.Words})
 		}
 		return e.Answer(out, func(p *cli.Paper) { cli.Table(p, "ARRIVAL|NAME|HELP|PROGRESS", cells) })
 	})
@@ -247,7 +246,7 @@ func (c *SearchesCmd) read(e *cli.Env, s *sqlite.Store, people []core.ID) ([]mat
 func (c *SearchesCmd) stop(e *cli.Env, s *sqlite.Store) (err error) {
 	var people []core.ID
 	if !slices.Contains(c.Stop, "all") {
-		guest := func(s *sqlite.Store, typed string) (core.ID, error) { return safetycmd.ArrivalOrColleague(e, s, typed) }
+		guest := func(s *sqlite.Store, typed string) (core.ID, error) { return cli.FindArrivalOrColleague(e, s, typed) }
 		if people, err = cli.ResolveEach(s, c.Stop, guest); err != nil || people == nil {
 			return err
 		}

@@ -24,7 +24,7 @@ func (c *MoveCmd) Run(e *cli.Env) error {
 		site, known := ref.Workplace(c.Site)
 		if c.Site != "" && !known {
 			return core.Errorf(core.Invalid, "There is no workplace with the code %q. Find the code with settlectl workplaces.",
-				cli.Line(cli.Clip(c.Site))).On("site")
+				cli.OneLine(cli.Clip(c.Site))).On("site")
 		}
 		was, err := s.ArrivalDetail(e.Ctx, id)
 		if err != nil {
@@ -43,20 +43,20 @@ func (c *MoveCmd) Run(e *cli.Env) error {
 			Waiting bool   `json:"waiting"`
 		}{id.String(), now.Org, now.Org != string(c.Org)}
 		return e.Answer(out, func(p *cli.Paper) {
-			name, from, to := cli.Line(was.Name), ref.OrganisationName(was.Org), ref.OrganisationName(string(c.Org))
+			name, from, to := cli.OneLine(was.Name), ref.OrganisationName(was.Org), ref.OrganisationName(string(c.Org))
 			switch {
 			case out.Waiting:
-				p.F("%s will move to %s when a coordinator’s computer receives this change. Until then, you are responsible for them.\n", name, to)
+				p.Printf("%s will move to %s when a coordinator’s computer receives this change. Until then, you are responsible for them.\n", name, to)
 			case was.Org == now.Org:
-				p.F("The move has been cancelled. %s stays at %s.\n", name, from)
+				p.Printf("The move has been cancelled. %s stays at %s.\n", name, from)
 				return
 			default:
-				p.F("%s has moved to %s. The leads there will see a task.\n", name, to)
+				p.Printf("%s has moved to %s. The leads there will see a task.\n", name, to)
 			}
-			p.F("Bookings and matches continue, and the trust that arranged each one still manages it.\n")
-			p.F("Notes and reminders stay with %s.\n", from)
-			p.F("Answers and private steps stay with %s. If the person agrees, a lead there can share them: settlectl team %s --pass-on\n",
-				from, cli.Short(id))
+			p.Printf("Bookings and matches continue, and the trust that arranged each one still manages it.\n")
+			p.Printf("Notes and reminders stay with %s.\n", from)
+			p.Printf("Answers and private steps stay with %s. If the person agrees, a lead there can share them: settlectl team %s --pass-on\n",
+				from, cli.ShortID(id))
 		})
 	})
 }

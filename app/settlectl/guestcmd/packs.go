@@ -71,7 +71,7 @@ func (c *PacksCmd) Run(e *cli.Env) error {
 	if err != nil {
 		return err
 	}
-	return e.With(func(s *sqlite.Store, me command.Me) error {
+	return e.WithStore(func(s *sqlite.Store, me command.Me) error {
 		if !me.Roles.Has(core.RoleLead | core.RoleCoordinator) {
 			return core.Errorf(core.NotAllowed, "Only a recruitment lead or a coordinator can create packs. "+
 				"Ask one of them to do this for you.")
@@ -133,7 +133,7 @@ func (c *PacksCmd) save(e *cli.Env, cohort *pack.Cohort) (map[core.ID]pack.Saved
 	for _, s := range saved {
 		byArrival[s.Arrival.Arrival] = s
 		if s.WhyWeb != "" {
-			e.Say("The pack for %s has been saved as a web page, because a PDF cannot show %s.", cli.Line(s.Arrival.Name), cli.Line(s.WhyWeb))
+			e.Say("The pack for %s has been saved as a web page, because a PDF cannot show %s.", cli.OneLine(s.Arrival.Name), cli.OneLine(s.WhyWeb))
 		}
 	}
 	return byArrival, err
@@ -156,35 +156,35 @@ func (c *PacksCmd) answer(e *cli.Env, cohort *pack.Cohort, saved map[core.ID]pac
 		one.Lacks, one.Missing = missingOut(m.Gaps, c.Format)
 		if s, ok := saved[a.Arrival]; ok {
 			one.File, one.ICS = filepath.Join(c.Out, s.File), filepath.Join(c.Out, s.Calendar)
-			one.Guide = cli.Known(s.Guide != "", filepath.Join(c.Out, s.Guide))
-			one.Draft = cli.Known(c.Drafts, filepath.Join(c.Out, s.Draft))
+			one.Guide = cli.If(s.Guide != "", filepath.Join(c.Out, s.Guide))
+			one.Draft = cli.If(c.Drafts, filepath.Join(c.Out, s.Draft))
 		}
 		out.Packs = append(out.Packs, one)
-		rows = append(rows, []string{cli.Short(a.Arrival), a.Name, one.Arrives.Short(), cmp.Or(strings.Join(m.Labels(), ", "), "Nothing")})
+		rows = append(rows, []string{cli.ShortID(a.Arrival), a.Name, one.Arrives.Short(), cmp.Or(strings.Join(m.Labels(), ", "), "Nothing")})
 	}
 	for _, r := range cohort.Refused {
 		out.Refused = append(out.Refused, packRefusedOut{r.Arrival.String(), r.Why})
-		e.Say("Settle could not create a pack for %s. %s", cli.Short(r.Arrival), cli.Line(r.Why))
+		e.Say("Settle could not create a pack for %s. %s", cli.ShortID(r.Arrival), cli.OneLine(r.Why))
 	}
 	return e.Answer(out, func(p *cli.Paper) {
 		if rows == nil {
-			p.F("There are no packs to create. Check the dates and the organisation.\n")
+			p.Printf("There are no packs to create. Check the dates and the organisation.\n")
 			return
 		}
 		cli.Table(p, "ID|NAME|ARRIVES|MISSING", rows)
 		for _, text := range out.Shared {
-			p.F("%s\n", cli.Line(text))
+			p.Printf("%s\n", cli.OneLine(text))
 		}
 		done := "Saved " + plural.Of(len(saved), "pack")
 		if c.DryRun {
 			done = "Nothing has been saved"
 		}
-		p.F("%s. Packs with no missing details: %d of %d.\n", done, len(cohort.Complete()), len(rows))
+		p.Printf("%s. Packs with no missing details: %d of %d.\n", done, len(cohort.Complete()), len(rows))
 		if len(saved) > 0 {
-			p.F("To see who each pack is for, open %s. The packs are not encrypted, so make sure each person only gets their own.\n", cli.Line(out.Index))
+			p.Printf("To see who each pack is for, open %s. The packs are not encrypted, so make sure each person only gets their own.\n", cli.OneLine(out.Index))
 		}
 		if len(saved) > 0 && c.Drafts {
-			p.F("%s\n", pack.DraftAdvice)
+			p.Printf("%s\n", pack.DraftAdvice)
 		}
 	})
 }
@@ -196,5 +196,5 @@ func missingOut(all []pack.Missing, format string) (texts, codes []string) {
 			texts, codes = append(texts, m.Text), append(codes, m.Code)
 		}
 	}
-	return cli.List(texts), cli.List(codes)
+	return cli.OrEmpty(texts), cli.OrEmpty(codes)
 }

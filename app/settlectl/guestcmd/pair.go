@@ -6,8 +6,7 @@ import (
 	"strings"
 
 	"settle.example/settle/app/settlectl/cli"
-	"settle.example/settle/app/settlectl/safetycmd"
-	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/bookings/phonecall"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/notice/coming"
@@ -57,7 +56,7 @@ type pairingOut struct {
 
 func pairingRow(r *volunteers.PairingRow) pairingOut {
 	return pairingOut{
-		Pairing: r.Pairing.String(), Offer: r.Offer.String(), Kind: r.Kind.String(), State: r.State.String(), Arrival: cli.IdText(r.Arrival), Guest: r.Guest,
+		Pairing: r.Pairing.String(), Offer: r.Offer.String(), Kind: r.Kind.String(), State: r.State.String(), Arrival: cli.IDText(r.Arrival), Guest: r.Guest,
 		Volunteer: r.Volunteer, At: landing(r.At), Deadline: landing(r.Deadline), Contacts: len(r.Contacts),
 		Flight: r.Flight, Airport: r.Airport, Terminal: r.Terminal, Phone: r.Phone, Email: r.Email, Note: r.Note,
 		Destination: r.Destination, Party: r.Party, ContactBy: r.ContactBy, VolunteerPhone: r.VolunteerPhone, Begins: r.Begins.String(),
@@ -77,21 +76,21 @@ func showPairings(p *cli.Paper, rows []volunteers.PairingRow) {
 			at = r.Kind.When(r.Lands) + " (flight changed, driver to confirm)"
 		}
 		status := cli.StatusWithStop(r.State.Label(), r.Clearance)
-		cells = append(cells, []string{cli.Short(r.Pairing), r.Kind.Label(), status, r.Guest, r.Volunteer, at, fmt.Sprint(len(r.Contacts)), strings.Join(r.Details(), ", ")})
+		cells = append(cells, []string{cli.ShortID(r.Pairing), r.Kind.Label(), status, r.Guest, r.Volunteer, at, fmt.Sprint(len(r.Contacts)), strings.Join(r.Details(), ", ")})
 	}
 	cli.Table(p, "MATCH|HELP|STATUS|GUEST|VOLUNTEER|WHEN|CONTACTS|DETAILS", cells)
 }
 
 // Run lists them.
 func (c *PairingsCmd) Run(e *cli.Env) error {
-	return e.With(func(s *sqlite.Store, _ command.Me) error {
+	return e.WithStore(func(s *sqlite.Store, _ command.Me) error {
 		f := volunteers.PairingFilter{Mine: c.Mine, Open: c.Open}
 		if c.Limit > 0 {
 			f.Limit = c.Limit + 1 // to find out whether there are more
 		}
 		if c.Arrival != "" {
 			var err error
-			if f.Arrival, err = safetycmd.ArrivalOrColleague(e, s, c.Arrival); err != nil {
+			if f.Arrival, err = cli.FindArrivalOrColleague(e, s, c.Arrival); err != nil {
 				return err
 			}
 		}
@@ -135,21 +134,21 @@ func printPairingState(e *cli.Env, s *sqlite.Store, id core.ID, warned bool) err
 	if err != nil {
 		return err
 	}
-	e.Warn(cli.Known(!warned, r.Clearance.Warning()))
+	e.Warn(cli.If(!warned, r.Clearance.Warning()))
 	sayIfUnconfirmed(e, r)
 	return e.Answer(struct {
 		Pairing string `json:"pairing"`
 		State   string `json:"state"`
 		cli.ClearanceOut
 	}{id.String(), r.State.String(), cli.ClearanceOf(r.Clearance)}, func(p *cli.Paper) {
-		p.F("%s  %s: %s for %s (volunteer: %s)\n", cli.Short(id), r.State.Label(), r.Kind.Label(), cli.Line(r.Guest), cli.Line(r.Volunteer))
+		p.Printf("%s  %s: %s for %s (volunteer: %s)\n", cli.ShortID(id), r.State.Label(), r.Kind.Label(), cli.OneLine(r.Guest), cli.OneLine(r.Volunteer))
 	})
 }
 
 func sayIfUnconfirmed(e *cli.Env, r volunteers.PairingRow) {
 	if r.Consented {
 		e.Say("This request has been accepted. It will be confirmed automatically when the computer that manages this offer next connects.")
-		SayCover(e, r.Cover)
+		cli.SayCover(e, r.Cover)
 	}
 }
 
@@ -194,7 +193,7 @@ func (c *pairAcceptCmd) Run(e *cli.Env) error {
 			return c.tell(e, s, id)
 		})
 	}
-	return e.With(func(s *sqlite.Store, me command.Me) error {
+	return e.WithStore(func(s *sqlite.Store, me command.Me) error {
 		id, err := e.Pairing(s, c.Pairing)
 		if err != nil {
 			return err
@@ -213,7 +212,7 @@ func (c *pairAcceptCmd) Run(e *cli.Env) error {
 			return err
 		}
 		if !accept.Lands.IsZero() {
-			e.Warn(coming.FlightChanged(accept.Lands, accept.Airport) + " If you cannot go then, run: " + cli.Words("pair stop", cli.Short(id)))
+			e.Warn(coming.FlightChanged(accept.Lands, accept.Airport) + " If you cannot go then, run: " + cli.ShellLine("pair stop", cli.ShortID(id)))
 		}
 		if err := c.tell(e, s, id); err != nil {
 			return err
@@ -246,7 +245,7 @@ func (c *pairStillGoCmd) Run(e *cli.Env) error {
 		if _, err := e.Do(s, still); err != nil {
 			return err
 		}
-		e.Say("The pickup is confirmed for the landing on %s.", cli.Line(strings.TrimSpace(core.LandingInFull(still.Lands)+" "+still.Airport)))
+		e.Say("The pickup is confirmed for the landing on %s.", cli.OneLine(strings.TrimSpace(core.LandingInFull(still.Lands)+" "+still.Airport)))
 		return printPairingState(e, s, id, false)
 	})
 }
@@ -337,7 +336,7 @@ type pairKeepCmd struct {
 // Run records it.
 func (c *pairKeepCmd) Run(e *cli.Env) error {
 	return c.act(e, func(id core.ID) command.Command {
-		return bookings.KeepVolunteer{Pairing: id, Told: c.Told}
+		return volunteers.KeepVolunteer{Pairing: id, Told: c.Told}
 	})
 }
 
@@ -381,4 +380,16 @@ func (c *pairWantsToMoveCmd) Run(e *cli.Env) error {
 	return c.act(e, func(id core.ID) command.Command {
 		return volunteers.NoteWishToMove{Pairing: id, Settled: c.FollowedUp}
 	})
+}
+
+// tell follows a volunteer's acceptance.
+func (c *pairAcceptCmd) tell(e *cli.Env, s *sqlite.Store, pairing core.ID) error {
+	if !c.Told {
+		return nil
+	}
+	result, err := phonecall.AfterVolunteer(e.Ctx, s, pairing)
+	if err != nil {
+		return err
+	}
+	return cli.EndCall(e, s, result)
 }

@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"settle.example/settle/app/settlectl/cli"
-	"settle.example/settle/app/settlectl/safetycmd"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite"
@@ -42,8 +41,8 @@ func (c *pairAskCmd) Run(e *cli.Env) error {
 		return cli.UsageError{Err: errors.New("if you use --kind, the pickup must be at the time the flight lands. " +
 			"To ask for a different time, use --offer with --at")}
 	}
-	return e.With(func(s *sqlite.Store, _ command.Me) error {
-		arrival, err := safetycmd.ArrivalOrColleague(e, s, cmp.Or(c.Who, c.Arrival))
+	return e.WithStore(func(s *sqlite.Store, _ command.Me) error {
+		arrival, err := cli.FindArrivalOrColleague(e, s, cmp.Or(c.Who, c.Arrival))
 		switch {
 		case err != nil:
 			return err

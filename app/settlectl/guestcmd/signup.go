@@ -9,10 +9,7 @@ import (
 	"settle.example/settle/app/settlectl/cli"
 	"settle.example/settle/app/setup"
 	"settle.example/settle/assets"
-	"settle.example/settle/marketplace/amend"
-	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/query"
 	"settle.example/settle/marketplace/signup"
 )
 
@@ -29,7 +26,7 @@ type SignupCmd struct {
 	From     core.Date        `placeholder:"DATE" help:"The first night that the room is available."`
 	Until    core.Date        `placeholder:"DATE" help:"The date by which a guest must leave."`
 	Bills    bool             `help:"Confirm that the rent includes bills."`
-	HouseholdFlags
+	cli.HouseholdFlags
 }
 
 // Run prints the estimate or the email. It opens no data folder.
@@ -40,7 +37,7 @@ func (c *SignupCmd) Run(e *cli.Env) error {
 	}
 	today, scheme := core.DateOf(e.Time()), setup.Scheme()
 	if scheme.Form != "" {
-		e.Say("Your trust has its own sign-up form: %s", cli.Line(scheme.Form))
+		e.Say("Your trust has its own sign-up form: %s", cli.OneLine(scheme.Form))
 	}
 	estimate, unknown := signup.EstimateFor(ref, c.Postcode, today)
 	offer := signup.Offer{
@@ -67,14 +64,14 @@ func (c *SignupCmd) Run(e *cli.Env) error {
 	if warning := estimate.WarningFor(offer); warning != "" {
 		e.Say("%s", warning)
 	}
-	e.Say("%s Settle does not send or save your offer.\n\n%s\n\n%s\n", cli.Line(scheme.Recipient()), signup.NextSteps, signup.Privacy)
+	e.Say("%s Settle does not send or save your offer.\n\n%s\n\n%s\n", cli.OneLine(scheme.Recipient()), signup.NextSteps, signup.Privacy)
 	email := offer.EmailTo(scheme, e.Time())
 	return e.Answer(struct {
 		To      string `json:"to"`
 		Subject string `json:"subject"`
 		Body    string `json:"body"`
 		Mailto  string `json:"mailto"`
-	}{email.To, email.Subject, email.Body, email.Link().String()}, func(p *cli.Paper) { p.F("%s", email.Body) })
+	}{email.To, email.Subject, email.Body, email.Link().String()}, func(p *cli.Paper) { p.Printf("%s", email.Body) })
 }
 
 func printEstimate(e *cli.Env, estimate signup.Estimate, today core.Date) error {
@@ -85,36 +82,7 @@ func printEstimate(e *cli.Env, estimate signup.Estimate, today core.Date) error 
 		Doubt string `json:"doubt,omitempty"`
 	}{estimate.Area, int64(estimate.Week), estimate.Basis(), estimate.Doubt}, func(p *cli.Paper) {
 		involves, needs := signup.Hosting(today)
-		p.F("%s.\n%s\n%s\n%s\n\n%s\n\nWhat you need before your first guest:\n- %s\n", estimate.Headline(), estimate.Caution(), estimate.Meaning(),
+		p.Printf("%s.\n%s\n%s\n%s\n\n%s\n\nWhat you need before your first guest:\n- %s\n", estimate.Headline(), estimate.Caution(), estimate.Meaning(),
 			strings.TrimSpace(estimate.Basis()+" "+estimate.Doubt), involves, strings.Join(needs, "\n- "))
 	})
-}
-
-// ContactFlags are a new member's own contact details.
-type ContactFlags struct {
-	Email string `placeholder:"ADDRESS" help:"Your email address, for emails about requests and changes. Your trust's leads and the coordinators can see it."`
-	Phone string `placeholder:"TEXT" help:"Your phone number. The same people can see it. When you accept a guest or a pickup, the guest and their leads also get it. If you are a lead, so do your arrivals and their hosts and drivers."`
-}
-
-// Check finds a wrong detail before anything is created.
-func (f ContactFlags) Check() error {
-	if len([]rune(f.Phone)) > core.MaxName {
-		return core.Errorf(core.Invalid, "Enter a phone number, like 07700 900123.")
-	}
-	_, err := command.CheckEmail(f.Email)
-	return err
-}
-
-func (f ContactFlags) Save(e *cli.Env, s query.Store) (err error) {
-	var change amend.SetContact
-	if f.Email != "" {
-		change.Email = &f.Email
-	}
-	if f.Phone != "" {
-		change.Phone = &f.Phone
-	}
-	if f != (ContactFlags{}) {
-		_, err = s.Do(e.Ctx, change)
-	}
-	return err
 }

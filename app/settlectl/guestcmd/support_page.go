@@ -26,7 +26,7 @@ func (c *SupportCmd) Run(e *cli.Env) error {
 	if err != nil {
 		return err
 	}
-	return e.With(func(s *sqlite.Store, _ command.Me) error {
+	return e.WithStore(func(s *sqlite.Store, _ command.Me) error {
 		page, err := pack.ReadSupportPage(e.Ctx, s, ref, e.Time())
 		if err != nil {
 			return err
@@ -45,11 +45,11 @@ func (c *SupportCmd) Run(e *cli.Env) error {
 			File    string `json:"file"`
 			Mailbox string `json:"mailbox"`
 		}{c.Out, page.Mailbox}, func(p *cli.Paper) {
-			p.F("The support page has been saved in %s.\n", cli.Line(c.Out))
+			p.Printf("The support page has been saved in %s.\n", cli.OneLine(c.Out))
 			if page.Mailbox == "" {
-				p.F("It gives your team’s phone number, because you have not entered a mailbox.\n")
+				p.Printf("It gives your team’s phone number, because you have not entered a mailbox.\n")
 			} else {
-				p.F("Requests will go to %s.\n", page.Mailbox)
+				p.Printf("Requests will go to %s.\n", page.Mailbox)
 			}
 		})
 	})

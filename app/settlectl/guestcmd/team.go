@@ -2,7 +2,6 @@ package guestcmd
 
 import (
 	"settle.example/settle/app/settlectl/cli"
-	"settle.example/settle/app/settlectl/reportcmd"
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
@@ -32,7 +31,7 @@ func (c *TeamCmd) Run(e *cli.Env) error {
 			was, next := j.Team[role], arrivals.NameTeam{Arrival: j.Arrival, Role: core.TeamRole(role)}
 			switch {
 			case given.person != nil:
-				if next.Person, err = reportcmd.Colleague(e, s, *given.person); err != nil {
+				if next.Person, err = cli.FindMember(e, s, *given.person); err != nil {
 					return nil, err
 				}
 			case given.name != nil:
@@ -53,7 +52,7 @@ func (c *TeamCmd) Run(e *cli.Env) error {
 			all = append(all, arrivals.PassOnJourney{Arrival: j.Arrival})
 		}
 		if c.ShareWith != "" {
-			with, err := reportcmd.Colleague(e, s, c.ShareWith)
+			with, err := cli.FindMember(e, s, c.ShareWith)
 			return append(all, arrivals.ShareConfidences{Arrival: j.Arrival, With: with}), err
 		}
 		return all, nil
@@ -67,22 +66,39 @@ func showTeam(e *cli.Env, j *arrivals.Journey) error {
 		Contact string `json:"contact,omitempty"`
 		Gone    bool   `json:"gone,omitempty"`
 	}
-	out := map[string]any{"arrival": cli.IdText(j.Arrival)}
+	out := map[string]any{"arrival": cli.IDText(j.Arrival)}
 	var pairs []string
 	for i, m := range j.Team {
 		role := core.TeamRole(i)
 		if out[role.String()] = nil; m.Named {
-			out[role.String()] = member{cli.IdText(m.Person), m.Name, m.Contact, m.Gone}
+			out[role.String()] = member{cli.IDText(m.Person), m.Name, m.Contact, m.Gone}
 		}
 		pairs = append(pairs, role.Label(), j.TeamLabel(role))
 	}
 	var notShared []member
 	for _, m := range j.NotShared {
-		notShared = append(notShared, member{Person: cli.IdText(m.Person), Name: m.Name})
+		notShared = append(notShared, member{Person: cli.IDText(m.Person), Name: m.Name})
 		out["not_shared_with"] = notShared
 	}
 	if err := warnNotShared(e, j); err != nil {
 		return err
 	}
-	return e.Answer(out, func(p *cli.Paper) { cli.Lines(p, pairs...) })
+	return e.Answer(out, func(p *cli.Paper) { cli.Pairs(p, pairs...) })
+}
+
+// warnNotShared says who cannot see an arrival's earlier confidences, and how a lead can share them.
+func warnNotShared(e *cli.Env, j *arrivals.Journey) error {
+	if len(j.NotShared) == 0 {
+		return nil
+	}
+	me, err := e.Store.Me(e.Ctx)
+	if err != nil {
+		return err
+	}
+	for _, m := range j.NotShared {
+		if e.Warn(arrivals.NotSharedWords(m, me.Person)); j.MayShareWith(m, me.Actor) {
+			e.Say("To share them, run: %s", cli.ShellLine("team", cli.ShortID(j.Arrival), "--share-with", cli.ShortID(m.Person)))
+		}
+	}
+	return nil
 }

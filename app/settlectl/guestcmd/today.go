@@ -2,21 +2,19 @@ package guestcmd
 
 import (
 	"cmp"
-	"maps"
 	"math"
-	"runtime/debug"
 	"slices"
 	"strings"
 
 	"settle.example/settle/app/settlectl/cli"
-	"settle.example/settle/app/settlectl/safetycmd"
 	"settle.example/settle/marketplace/arrivals/catchup"
 	"settle.example/settle/marketplace/arrivals/travel"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/members"
-	"settle.example/settle/marketplace/query"
+	"settle.example/settle/marketplace/members/leaver"
+	"settle.example/settle/marketplace/privacy/accesslog"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/marketplace/today"
@@ -81,20 +79,20 @@ const (
 // firstStepLines has the command for each first step.
 var firstStepLines = map[core.TaskKind]string{
 	today.StepRecovery: cli.MoveRecoveryLine,
-	today.StepCap:      cli.Words("cap show"),
+	today.StepCap:      cli.ShellLine("cap show"),
 	today.StepInvite:   cli.CommandLine(members.InvitePerson{}),
-	today.StepRooms:    cli.Words("import rooms FILE"),
-	today.StepBook:     cli.Words("place --dry-run"),
-	today.StepArrivals: cli.Words("import arrivals FILE"),
-	today.StepListRoom: cli.Words("listing offer --help"),
-	today.StepClaim:    cli.Words("listing claim --help"),
-	today.StepOffer:    cli.Words("offering --help"),
-	today.StepScheme:   cli.Words("words out_of_hours --set TEXT"),
-	today.StepStays:    cli.Words("import stays FILE"),
-	today.StepBackup:   cli.Words("backup --folder FOLDER"),
-	today.StepFolder:   cli.Words("folder use PATH"),
-	today.StepAlwaysOn: cli.Words("node --help"),
-	today.StepGuardian: cli.Words("guardian --help"),
+	today.StepRooms:    cli.ShellLine("import rooms FILE"),
+	today.StepBook:     cli.ShellLine("place --dry-run"),
+	today.StepArrivals: cli.ShellLine("import arrivals FILE"),
+	today.StepListRoom: cli.ShellLine("listing offer --help"),
+	today.StepClaim:    cli.ShellLine("listing claim --help"),
+	today.StepOffer:    cli.ShellLine("offering --help"),
+	today.StepScheme:   cli.ShellLine("words out_of_hours --set TEXT"),
+	today.StepStays:    cli.ShellLine("import stays FILE"),
+	today.StepBackup:   cli.ShellLine("backup --folder FOLDER"),
+	today.StepFolder:   cli.ShellLine("folder use PATH"),
+	today.StepAlwaysOn: cli.ShellLine("node --help"),
+	today.StepGuardian: cli.ShellLine("guardian --help"),
 }
 
 // Run prints the summary or a list.
@@ -102,14 +100,14 @@ func (c *TodayCmd) Run(e *cli.Env) error {
 	if err := cmp.Or(checkKind("--kind", c.Kind, today.Kinds()), checkKind("--skip", c.Skip, append(today.FirstSteps(), today.Dismissible()...))); err != nil {
 		return err
 	}
-	CollectLessOften()
+	cli.CollectLessOften()
 	q := today.Query{Summary: true, Journeys: true, Kind: c.Kind, Urgent: c.Urgent, Arriving: c.Arriving, Unheard: c.Unheard, Limit: defaultTasks}
 	if c.All || c.Urgent || c.Arriving || c.Unheard || c.Kind != "" || c.Org != "" {
 		q.Every, q.Limit, q.Trust = true, math.MaxInt, string(c.Org)
 	}
-	q.Brief = c.Org != "" || !q.Every && !e.Json
+	q.Brief = c.Org != "" || !q.Every && !e.JSON
 	q.Current = q.Brief
-	return e.With(func(s *sqlite.Store, me command.Me) error {
+	return e.WithStore(func(s *sqlite.Store, me command.Me) error {
 		if c.Org != "" && !me.Roles.Has(core.RoleCoordinator) {
 			return core.Errorf(core.Invalid, "Only coordinators can use --org. To list your tasks, use --all.")
 		}
@@ -119,7 +117,7 @@ func (c *TodayCmd) Run(e *cli.Env) error {
 			}
 		}
 		if c.Read != "" {
-			if err := safetycmd.MarkRead(e, s, c.Read); err != nil {
+			if err := markAccessChangeRead(e, s, c.Read); err != nil {
 				return err
 			}
 		}
@@ -135,19 +133,15 @@ func (c *TodayCmd) Run(e *cli.Env) error {
 				showSummary(p, &a)
 				return
 			}
-			p.F("%s.\n", cmp.Or(a.Title, today.KindOf(c.Kind).Headline(a.TotalTasks)))
+			p.Printf("%s.\n", cmp.Or(a.Title, today.KindOf(c.Kind).Headline(a.TotalTasks)))
 			showAgendaTasks(p, a.Sites, a.Tasks)
 			if rest := comingBeyond(&a, a.Tasks); c.All && len(rest) > 0 {
-				p.F("\nComing up:\n")
+				p.Printf("\nComing up:\n")
 				showComing(p, rest, 0)
 			}
 		})
 	})
 }
-
-// CollectLessOften is for short commands that fold many members or decrypt many names. Each name leaves 64 KiB of garbage
-// on a small heap.
-func CollectLessOften() { debug.SetGCPercent(800) }
 
 func checkKind(flag string, kind core.TaskKind, known []core.TaskKind) error {
 	if kind == "" || slices.Contains(known, kind) {
@@ -189,12 +183,12 @@ func showSummary(p *cli.Paper, a *today.Agenda) {
 	gap := ""
 	heading := func(title string, rows int) {
 		if rows > 0 {
-			p.F("%s%s:\n", gap, title)
+			p.Printf("%s%s:\n", gap, title)
 			gap = "\n"
 		}
 	}
 	if a.TotalTasks+a.Urgent+len(a.FirstSteps)+len(a.Coming) == 0 {
-		p.F("You have no tasks today.\n")
+		p.Printf("You have no tasks today.\n")
 	}
 	heading("Today", len(a.First))
 	for _, t := range a.First {
@@ -205,10 +199,10 @@ func showSummary(p *cli.Paper, a *today.Agenda) {
 		}
 	}
 	if a.Arriving > a.ArrivingShown {
-		p.F("%s: %s\n", today.ArrivingHeadline(a.Arriving), cli.Words("today --arriving"))
+		p.Printf("%s: %s\n", today.ArrivingHeadline(a.Arriving), cli.ShellLine("today --arriving"))
 	}
 	if a.Urgent > len(a.First) {
-		p.F("View all of today’s tasks (%d): %s\n", a.Urgent, cli.Words("today --urgent"))
+		p.Printf("View all of today’s tasks (%d): %s\n", a.Urgent, cli.ShellLine("today --urgent"))
 	}
 	heading("Your tasks", len(a.Lines))
 	for _, l := range a.Lines {
@@ -218,22 +212,22 @@ func showSummary(p *cli.Paper, a *today.Agenda) {
 	heading("Coming up", len(rest))
 	showComing(p, rest, a.ComingLater)
 	if a.NotYet+a.Old > 0 {
-		p.F("%sNot shown (%d coming up, %d not recorded): %s\n", gap, a.NotYet, a.Old, cli.Words("today --all"))
+		p.Printf("%sNot shown (%d coming up, %d not recorded): %s\n", gap, a.NotYet, a.Old, cli.ShellLine("today --all"))
 	}
 	heading("Get started", len(a.FirstSteps))
 	for _, t := range a.FirstSteps {
 		showTasks(p, []command.Task{t})
-		p.F("    %s: %s\n", today.KindOf(t.Kind).Button, cli.Line(firstStepLines[t.Kind]))
-		p.F("    Skip: %s\n", cli.Words("today --skip", string(t.Kind)))
+		p.Printf("    %s: %s\n", today.KindOf(t.Kind).Button, cli.OneLine(firstStepLines[t.Kind]))
+		p.Printf("    Skip: %s\n", cli.ShellLine("today --skip", string(t.Kind)))
 	}
 	heading("Other leads’ work", len(a.Trusts))
 	for _, t := range a.Trusts {
-		p.F("%s\n    %s\n", cli.Line(t.Name), t.Detail)
+		p.Printf("%s\n    %s\n", cli.OneLine(t.Name), t.Detail)
 		if t.Tasks > 0 {
-			p.F("    View tasks: %s\n", cli.Words("today --org", t.Org))
+			p.Printf("    View tasks: %s\n", cli.ShellLine("today --org", t.Org))
 		}
 		if t.Steps {
-			p.F("    View arrivals: %s\n", cli.Words("gaps --org", t.Org))
+			p.Printf("    View arrivals: %s\n", cli.ShellLine("gaps --org", t.Org))
 		}
 	}
 	heading("Arrivals’ progress (for details, run settlectl gaps)", len(a.Journeys))
@@ -251,7 +245,7 @@ func showKind(p *cli.Paper, a *today.Agenda, l today.Line) {
 	case l.Only != nil:
 		showAgendaTasks(p, a.Sites, []command.Task{*l.Only})
 	case l.Unheard:
-		p.F("%s: %s\n", l.Title, cli.Words("today --unheard"))
+		p.Printf("%s: %s\n", l.Title, cli.ShellLine("today --unheard"))
 	case a.TotalTasks <= fewTasks && len(tasks) == l.Count:
 		showAgendaTasks(p, a.Sites, slices.DeleteFunc(tasks, func(t command.Task) bool {
 			return slices.ContainsFunc(a.First, func(shown command.Task) bool {
@@ -259,41 +253,38 @@ func showKind(p *cli.Paper, a *today.Agenda, l today.Line) {
 			})
 		}))
 	default:
-		p.F("%s: %s\n", l.Title, cli.Words("today --kind", string(l.Kind)))
+		p.Printf("%s: %s\n", l.Title, cli.ShellLine("today --kind", string(l.Kind)))
 	}
 }
-
-// SortedKeys returns the keys of a map in order.
-func SortedKeys[V any](m map[string]V) []string { return slices.Sorted(maps.Keys(m)) }
 
 func showTasks(p *cli.Paper, tasks []command.Task) { showAgendaTasks(p, nil, tasks) }
 
 var quietWords = map[command.Quiet]string{
-	query.QuietCovered: "Another task covers this.",
-	query.QuietNotYet:  "This is coming up. You do not need to do it yet.",
-	query.QuietOld:     "This was not recorded at the time.",
+	command.QuietCovered: "Another task covers this.",
+	command.QuietNotYet:  "This is coming up. You do not need to do it yet.",
+	command.QuietOld:     "This was not recorded at the time.",
 }
 
 // showAgendaTasks prints tasks with their commands. A search for a room starts from the arrival's site.
 func showAgendaTasks(p *cli.Paper, sites map[core.ID]string, tasks []command.Task) {
 	for _, x := range tasks {
-		p.F("%s\n    %s\n", cli.Line(x.Title), cli.Line(strings.TrimSpace(x.Detail+" "+x.Also)))
+		p.Printf("%s\n    %s\n", cli.OneLine(x.Title), cli.OneLine(strings.TrimSpace(x.Detail+" "+x.Also)))
 		if x.Quiet != "" {
-			p.F("    %s\n", quietWords[x.Quiet])
+			p.Printf("    %s\n", quietWords[x.Quiet])
 		}
 		for _, w := range x.Ways() {
 			if c, ok := w.Do.(bookings.RequestBooking); ok && c.Room.IsZero() && c.Booking.IsZero() &&
 				c.Instead.IsZero() && sites[x.About] != "" {
-				p.F("    %s: %s --near %s\n", w.Label, cli.CommandLine(c), cli.Line(sites[x.About]))
+				p.Printf("    %s: %s --near %s\n", w.Label, cli.CommandLine(c), cli.OneLine(sites[x.About]))
 			} else {
 				cli.ShowWays(p, []command.Way{w})
 			}
 		}
 		for _, l := range otherLines(x) {
-			p.F("    %s\n", l)
+			p.Printf("    %s\n", l)
 		}
 		if x.Why != "" {
-			p.F("    Why: %s\n", cli.Line(x.Why))
+			p.Printf("    Why: %s\n", cli.OneLine(x.Why))
 		}
 	}
 }
@@ -307,17 +298,17 @@ func otherLines(x command.Task) []string {
 	case len(x.Ways()) == 0 && !x.About.IsZero():
 		return AnswerLines(x)
 	case topic == today.TopicPayments:
-		return []string{"View rent owed: " + cli.Words("owed --months")}
+		return []string{"View rent owed: " + cli.ShellLine("owed --months")}
 	case topic == today.TopicRents:
-		return []string{"Preview the new cap: " + cli.Words("cap set --newer --dry-run"), "Dismiss: " + cli.Words("today --skip", string(x.Kind))}
+		return []string{"Preview the new cap: " + cli.ShellLine("cap set --newer --dry-run"), "Dismiss: " + cli.ShellLine("today --skip", string(x.Kind))}
 	case topic == today.TopicApprovals:
-		return []string{"View approvals: " + cli.Words("approvals")}
+		return []string{"View approvals: " + cli.ShellLine("approvals")}
 	case topic == today.TopicContact:
-		return []string{"View your details: " + cli.Words("member contact")}
+		return []string{"View your details: " + cli.ShellLine("member contact")}
 	case x.Kind == "move_recovery_file" && len(x.Ways()) == 0:
 		return []string{"Move the file: " + cli.MoveRecoveryLine}
 	case x.Kind == "back_up_work", x.Kind == "check_backups":
-		return []string{"Choose a backup folder: " + cli.Words("backup --folder FOLDER")}
+		return []string{"Choose a backup folder: " + cli.ShellLine("backup --folder FOLDER")}
 	}
 	return nil
 }
@@ -326,7 +317,7 @@ func tasksOut(tasks []command.Task) []taskOut {
 	out := []taskOut{}
 	for _, x := range tasks {
 		out = append(out, taskOut{
-			string(x.Kind), cli.IdText(x.About), cli.Instant(x.Due), x.Overdue, x.Title, x.Detail, x.Also, cli.WaysOut(scriptWays(x)), x.Why, x.Quiet,
+			string(x.Kind), cli.IDText(x.About), cli.InstantText(x.Due), x.Overdue, x.Title, x.Detail, x.Also, cli.WaysOut(scriptWays(x)), x.Why, x.Quiet,
 		})
 	}
 	return out
@@ -358,33 +349,67 @@ func namingTheHome(call command.Way) command.Way {
 
 // AnswerLines returns the commands for a task that the window deals with on the record's own page.
 func AnswerLines(x command.Task) []string {
-	kind, id := x.Kind, cli.Short(x.About)+cli.Known(x.Outing && x.Kind != command.TaskSeePairing, " --all")
+	kind, id := x.Kind, cli.ShortID(x.About)+cli.If(x.Outing && x.Kind != command.TaskSeePairing, " --all")
 	switch topic := today.KindOf(kind).Topic; {
 	case kind == command.TaskAnswerRequest:
-		return []string{"Accept: " + cli.Words("book accept", id), "Decline: " + cli.Words("book decline", id, "--reason REASON")}
+		return []string{"Accept: " + cli.ShellLine("book accept", id), "Decline: " + cli.ShellLine("book decline", id, "--reason REASON")}
 	case kind == command.TaskAnswerChange:
 		return []string{
 			"Accept: " + cli.CommandLine(bookings.AnswerChange{Booking: x.About, Agree: true}),
 			"Decline: " + cli.CommandLine(bookings.AnswerChange{Booking: x.About, ForHost: x.ForHost}),
 		}
 	case kind == command.TaskAnswerPairing:
-		return []string{"Accept: " + cli.Words("pair accept", id), "Decline: " + cli.Words("pair decline", id)}
+		return []string{"Accept: " + cli.ShellLine("pair accept", id), "Decline: " + cli.ShellLine("pair decline", id)}
 	case kind == command.TaskFinishPairing:
-		return []string{"It took place: " + cli.Words("pair done", id), "It did not take place: " + cli.Words("pair not-done", id)}
+		return []string{"It took place: " + cli.ShellLine("pair done", id), "It did not take place: " + cli.ShellLine("pair not-done", id)}
 	case kind == command.TaskConfirmBooking:
-		return []string{"Confirm: " + cli.Words("book confirm", id)}
+		return []string{"Confirm: " + cli.ShellLine("book confirm", id)}
 	case topic == today.TopicBooking:
-		return []string{"View booking: " + cli.Words("booking", id)}
+		return []string{"View booking: " + cli.ShellLine("booking", id)}
 	case topic == today.TopicIncident:
-		return []string{"View incident: " + cli.Words("incident show", id)}
+		return []string{"View incident: " + cli.ShellLine("incident show", id)}
 	case topic == today.TopicStops:
-		return []string{"View stopped placements: " + cli.Words("placements stopped")}
+		return []string{"View stopped placements: " + cli.ShellLine("placements stopped")}
 	case topic == today.TopicApprovals:
-		return []string{"Record checks: " + cli.Words("approve", cmp.Or(cli.Short(x.Host), id), "--checks CHECKS")}
+		return []string{"Record checks: " + cli.ShellLine("approve", cmp.Or(cli.ShortID(x.Host), id), "--checks CHECKS")}
 	case topic == today.TopicRoom, topic == today.TopicListing, topic == today.TopicMyRooms:
-		return []string{"View room: " + cli.Words("room", id)}
+		return []string{"View room: " + cli.ShellLine("room", id)}
 	case topic == today.TopicArrival:
-		return []string{"View arrival: " + cli.Words("journey", id)}
+		return []string{"View arrival: " + cli.ShellLine("journey", id)}
 	}
 	return []string{"ID: " + id}
+}
+
+// markAccessChangeRead ends the task about a change of access whose id was typed.
+func markAccessChangeRead(e *cli.Env, s *sqlite.Store, typed string) error {
+	var reads []accesslog.MarkRead
+	err := s.WithView(e.Ctx, func(v command.View) error {
+		alerts, err := accesslog.Alerts(v, members.AffairsOf(v).Orgs)
+		for _, a := range alerts {
+			reads = append(reads, a.Read)
+		}
+		if err != nil {
+			return err
+		}
+		news, err := leaver.NewsFor(v)
+		for _, n := range news {
+			reads = append(reads, accesslog.MarkRead{Changes: []core.Ref{n.Ref}})
+		}
+		return err
+	})
+	if err != nil {
+		return err
+	}
+	id, err := cli.Pick("a task to mark as read", typed, func(offset int) ([]core.ID, error) {
+		return cli.IDs(reads[min(offset, len(reads)):], nil, accesslog.MarkRead.ID)
+	})
+	if err != nil {
+		return err
+	}
+	i := slices.IndexFunc(reads, func(c accesslog.MarkRead) bool { return c.ID() == id })
+	if i < 0 {
+		return core.Errorf(core.NotFound, "You have no task with that ID to mark as read. Run settlectl today to check.")
+	}
+	_, err = e.Do(s, reads[i])
+	return err
 }

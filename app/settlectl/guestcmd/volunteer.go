@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"settle.example/settle/app/settlectl/cli"
-	"settle.example/settle/app/settlectl/safetycmd"
 	"settle.example/settle/assets"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
@@ -73,8 +72,8 @@ func (c *VolunteerCmd) Run(e *cli.Env) error {
 			out.Away, away = append(out.Away, awayOut{r.From, r.To - 1}), append(away, r.From.Long()+" to "+(r.To-1).Long())
 		}
 		return e.Answer(out, func(p *cli.Paper) {
-			cli.Lines(p, "Volunteer", w.Name, "Limit", limit, "Supporting", fmt.Sprint(w.Supporting), "Requests in the last 14 days", fmt.Sprint(w.Asked),
-				"Away", strings.Join(away, ", "), "Moved to the UK from overseas", cli.Yes(w.FromAbroad), "Staff group", w.Group, "Workplace", ref.SiteName(w.Site))
+			cli.Pairs(p, "Volunteer", w.Name, "Limit", limit, "Supporting", fmt.Sprint(w.Supporting), "Requests in the last 14 days", fmt.Sprint(w.Asked),
+				"Away", strings.Join(away, ", "), "Moved to the UK from overseas", cli.YesOrBlank(w.FromAbroad), "Staff group", w.Group, "Workplace", ref.SiteName(w.Site))
 		})
 	})
 }
@@ -84,7 +83,7 @@ func (c *VolunteerCmd) save(e *cli.Env, s *sqlite.Store, person core.ID) error {
 	if err != nil {
 		return err
 	}
-	safetycmd.SetIfGiven(&w.Limit, c.Limit)
+	cli.SetIfGiven(&w.Limit, c.Limit)
 	if c.FromAbroad != nil {
 		w.FromAbroad = *c.FromAbroad == "yes"
 	}
@@ -128,17 +127,17 @@ func daysAway(e *cli.Env, typed string) (days core.Range, err error) {
 // readJob sets a staff group and a workplace from the flags that were given. An empty one clears the value.
 func readJob(e *cli.Env, group, site, typedGroup, typedSite *string) (err error) {
 	if typedGroup != nil {
-		if *group, err = StaffGroup(e, *typedGroup); err != nil {
+		if *group, err = cli.StaffGroup(e, *typedGroup); err != nil {
 			return err
 		}
 	}
-	if safetycmd.SetIfGiven(site, typedSite); typedSite == nil || *typedSite == "" {
+	if cli.SetIfGiven(site, typedSite); typedSite == nil || *typedSite == "" {
 		return nil
 	}
 	place, err := e.PlaceNamed(*typedSite)
 	if *site = place.Code; err == nil && place.Kind != assets.PlaceSite {
 		return core.Errorf(core.Invalid, "Settle cannot find the workplace %q. "+
-			"To find its code, run settlectl workplaces.", cli.Line(cli.Clip(*typedSite)))
+			"To find its code, run settlectl workplaces.", cli.OneLine(cli.Clip(*typedSite)))
 	}
 	return err
 }

@@ -20,7 +20,7 @@ type ExportCmd struct {
 
 // Run writes them.
 func (c *ExportCmd) Run(e *cli.Env) error {
-	return e.With(func(s *sqlite.Store, _ command.Me) error {
+	return e.WithStore(func(s *sqlite.Store, _ command.Me) error {
 		ref, err := e.Reference()
 		if err != nil {
 			return err
@@ -33,7 +33,7 @@ func (c *ExportCmd) Run(e *cli.Env) error {
 			return err
 		}
 		for _, note := range saved.Notes {
-			e.Say("%s", cli.Line(note))
+			e.Say("%s", cli.OneLine(note))
 		}
 		after := saved.Closing
 		out := struct {
@@ -48,23 +48,23 @@ func (c *ExportCmd) Run(e *cli.Env) error {
 			out.Closed = len(after)
 		}
 		return e.Answer(out, func(p *cli.Paper) {
-			p.F("%s now contains the %s, %s and %s that you have access to.\n", cli.Line(c.Folder), plural.Count(out.Rows["rooms"], "room", "rooms"), plural.Count(out.Rows["arrivals"], "arrival", "arrivals"), plural.Count(out.Rows["offers"], "offer", "offers"))
+			p.Printf("%s now contains the %s, %s and %s that you have access to.\n", cli.OneLine(c.Folder), plural.Count(out.Rows["rooms"], "room", "rooms"), plural.Count(out.Rows["arrivals"], "arrival", "arrivals"), plural.Count(out.Rows["offers"], "offer", "offers"))
 			order := []string{"rooms rooms.csv --unavailable unavailable.csv", "offers offers.csv", "arrivals arrivals.csv"}
 			if c.All {
-				p.F("It also contains %s.\n", saved.History())
+				p.Printf("It also contains %s.\n", saved.History())
 				order = slices.Concat([]string{"people hosts.csv", "people volunteers.csv"}, order, []string{"stays stays.csv"})
 			}
-			p.F("In the other system, run these commands in order. Skip any file that has no rows.\n")
+			p.Printf("In the other system, run these commands in order. Skip any file that has no rows.\n")
 			for _, step := range order {
-				p.F("  settlectl import %s\n", step)
+				p.Printf("  settlectl import %s\n", step)
 			}
-			p.F("You will need to invite people to the other system. Completed steps and encrypted answers have not been " +
+			p.Printf("You will need to invite people to the other system. Completed steps and encrypted answers have not been " +
 				"exported. The files contain names and addresses, so delete them when you have imported them.\n")
 			if out.Rows["directory"] > 0 {
-				p.F("To copy the directory, use settlectl import directory directory.csv.\n")
+				p.Printf("To copy the directory, use settlectl import directory directory.csv.\n")
 			}
 			if !c.Close && len(after) > 0 {
-				p.F("Bookings can still be made in this system. To prevent double bookings, run settlectl export again " +
+				p.Printf("Bookings can still be made in this system. To prevent double bookings, run settlectl export again " +
 					"with --close.\n")
 			}
 		})

@@ -39,7 +39,7 @@ type emailsAnswer struct {
 }
 
 // importEmails imports the people in offer emails together with their rooms and offers, as the window does.
-func (c *ImportPeopleCmd) importEmails(e *cli.Env, s *sqlite.Store, t *intake.Table, a intake.Answers) error {
+func (c *PeopleCmd) importEmails(e *cli.Env, s *sqlite.Store, t *intake.Table, a intake.Answers) error {
 	all, err := intake.PlanSignUps(e.Ctx, s, t, nil, a)
 	if err == nil {
 		err = all.RoomsProblem
@@ -55,7 +55,7 @@ func (c *ImportPeopleCmd) importEmails(e *cli.Env, s *sqlite.Store, t *intake.Ta
 		return err
 	}
 	for _, note := range notes {
-		e.Say("%s", cli.Line(note))
+		e.Say("%s", cli.OneLine(note))
 	}
 	ofRooms := func(field string) bool { return field != intake.AskSender && field != intake.AskGoBack }
 	all.People.Asks = slices.DeleteFunc(slices.Clone(all.People.Asks), ofRooms) // they are printed with the rooms
@@ -78,15 +78,15 @@ func (c *ImportPeopleCmd) importEmails(e *cli.Env, s *sqlite.Store, t *intake.Ta
 			return err
 		}
 	}
-	if err := e.Answer(answer, func(out *cli.Paper) { out.F("%s", said) }); err != nil || rejected == 0 {
+	if err := e.Answer(answer, func(out *cli.Paper) { out.Printf("%s", said) }); err != nil || rejected == 0 {
 		return err
 	}
 	return cli.ErrPartial
 }
 
 // applyWithPhotos saves the offers, unless this is a dry run. Its notes say what has become of their attachments.
-func (c *ImportPeopleCmd) applyWithPhotos(e *cli.Env, s *sqlite.Store, t *intake.Table, all *intake.SignUps) (_ []photoOut, notes []string, _ error) {
-	set, err := intake.Read(e.Ctx, t, c.paths, c.pasted)
+func (c *PeopleCmd) applyWithPhotos(e *cli.Env, s *sqlite.Store, t *intake.Table, all *intake.SignUps) (_ []photoOut, notes []string, _ error) {
+	set, err := intake.ReadPhotos(e.Ctx, t, c.paths, c.pasted)
 	if err != nil {
 		return nil, nil, err
 	}

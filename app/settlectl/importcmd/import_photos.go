@@ -22,22 +22,22 @@ type photoOut struct {
 }
 
 // choose marks the photos to keep, and lists them all.
-func (f photoFlags) choose(e *cli.Env, set intake.Set) (out []photoOut, _ error) {
+func (f photoFlags) choose(e *cli.Env, set intake.PhotoSet) (out []photoOut, _ error) {
 	known := []string{"all"}
 	for i, p := range set.Photos {
 		names := []string{"all", strconv.Itoa(i + 1), p.Name}
 		known = append(known, names...)
 		p.Keep = slices.ContainsFunc(names, func(name string) bool { return slices.Contains(f.Photos, name) })
 		out = append(out, photoOut{i + 1, p.Name, p.From, p.Keep})
-		e.Say("Photo %d: “%s” from %s", i+1, p.Name, cli.Line(p.From))
+		e.Say("Photo %d: “%s” from %s", i+1, p.Name, cli.OneLine(p.From))
 	}
 	for _, name := range f.Photos {
 		if !slices.Contains(known, name) {
-			return nil, core.Errorf(core.Invalid, "“%s” is not a photo that Settle can use. Use --dry-run to list them.", cli.Line(name))
+			return nil, core.Errorf(core.Invalid, "“%s” is not a photo that Settle can use. Use --dry-run to list them.", cli.OneLine(name))
 		}
 	}
 	if len(out) > 0 && len(f.Photos) == 0 {
-		e.Say("To keep photos, add --photos with their numbers, or --photos all. %s", intake.Warning)
+		e.Say("To keep photos, add --photos with their numbers, or --photos all. %s", intake.PhotoWarning)
 	}
 	return out, nil
 }

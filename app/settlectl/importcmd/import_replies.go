@@ -20,8 +20,8 @@ import (
 	"settle.example/settle/marketplace/volunteers/match"
 )
 
-// ImportRepliesCmd imports the answers that came by email.
-type ImportRepliesCmd struct {
+// RepliesCmd imports the answers that came by email.
+type RepliesCmd struct {
 	Files   []string `arg:"" name:"file" help:"Saved emails (.eml or .msg), a folder of them, a CSV export or rows copied from your inbox. Use - to read standard input."`
 	Rejects string   `placeholder:"FILE" type:"path" help:"Save the replies that you need to decide to this CSV file, with the reasons."`
 	Save    []string `sep:"none" placeholder:"SOURCE" xor:"saving" help:"Also save a message from an arrival that was left for you to decide. Name it as the import does, such as reply.eml. Repeat this option for each message."`
@@ -64,7 +64,7 @@ type replyOut struct {
 	AsksFor string `json:"asks_for,omitempty"` // a kind of help, in a request from the support page
 }
 
-func (c *ImportRepliesCmd) read() (reply.Mail, error) {
+func (c *RepliesCmd) read() (reply.Mail, error) {
 	mail := reply.Mail{Columns: c.Column}
 	for field := range c.Column {
 		if !reply.IsField(field) {
@@ -85,7 +85,7 @@ func (c *ImportRepliesCmd) read() (reply.Mail, error) {
 }
 
 // Run imports them.
-func (c *ImportRepliesCmd) Run(e *cli.Env) error {
+func (c *RepliesCmd) Run(e *cli.Env) error {
 	mail, err := c.read()
 	if err != nil {
 		return err
@@ -96,7 +96,7 @@ func (c *ImportRepliesCmd) Run(e *cli.Env) error {
 	if len(c.Photos)+len(c.All) > 0 {
 		return cli.UsageError{Err: errors.New("use --photos and --all with --offers")}
 	}
-	return e.With(func(s *sqlite.Store, me command.Me) error {
+	return e.WithStore(func(s *sqlite.Store, me command.Me) error {
 		plan, err := reply.Preview(e.Ctx, s, mail)
 		if err != nil {
 			return err
@@ -145,7 +145,7 @@ func (c *ImportRepliesCmd) Run(e *cli.Env) error {
 	})
 }
 
-func (c *ImportRepliesCmd) tick(plan *reply.Plan) error {
+func (c *RepliesCmd) tick(plan *reply.Plan) error {
 	for i := range plan.Items {
 		plan.Items[i].Ticked = c.Signatures && plan.Items[i].SignatureOnly()
 	}
@@ -154,7 +154,7 @@ func (c *ImportRepliesCmd) tick(plan *reply.Plan) error {
 		matches := func(it reply.Item) bool { return it.Source == source && it.Choice() == "accept" }
 		i := slices.IndexFunc(rows, matches)
 		if i < 0 || slices.ContainsFunc(rows[i+1:], matches) {
-			return core.Errorf(core.Invalid, "“%s” does not name one reply that you can accept. Use --dry-run to check.", cli.Line(source))
+			return core.Errorf(core.Invalid, "“%s” does not name one reply that you can accept. Use --dry-run to check.", cli.OneLine(source))
 		}
 		for i, it := range plan.Items {
 			plan.Items[i].Ticked = it.Ticked || matches(it)
@@ -163,9 +163,9 @@ func (c *ImportRepliesCmd) tick(plan *reply.Plan) error {
 	return nil
 }
 
-func (c *ImportRepliesCmd) importOffers(e *cli.Env, mail reply.Mail) error {
+func (c *RepliesCmd) importOffers(e *cli.Env, mail reply.Mail) error {
 	var plan *reply.Plan
-	err := e.With(func(s *sqlite.Store, _ command.Me) (err error) {
+	err := e.WithStore(func(s *sqlite.Store, _ command.Me) (err error) {
 		plan, err = reply.Preview(e.Ctx, s, mail)
 		return err
 	})
@@ -180,7 +180,7 @@ func (c *ImportRepliesCmd) importOffers(e *cli.Env, mail reply.Mail) error {
 	if err != nil {
 		return err
 	}
-	people := ImportPeopleCmd{photoFlags: c.photoFlags, importFlags: importFlags{
+	people := PeopleCmd{photoFlags: c.photoFlags, importFlags: importFlags{
 		DryRun: c.DryRun, Rejects: c.Rejects, All: c.All, paths: plan.OfferFiles(), pasted: c.pasted.Bytes(),
 	}}
 	people.emails = people.importEmails
@@ -193,13 +193,13 @@ func sayUnreadOffers(e *cli.Env, plan *reply.Plan) {
 		e.Say("%s", problem)
 	}
 	for _, it := range plan.Items {
-		if _, err := signup.Read(it.Body); err != nil && signup.IsEmail(it.Body) {
-			e.Say("%s has been left out. %s", it.Source, cli.Line(core.Sentence(err)))
+		if _, err := signup.ReadOffers(it.Body); err != nil && signup.IsEmail(it.Body) {
+			e.Say("%s has been left out. %s", it.Source, cli.OneLine(core.Sentence(err)))
 		}
 	}
 }
 
-func (c *ImportRepliesCmd) answerFor(plan *reply.Plan) repliesAnswer {
+func (c *RepliesCmd) answerFor(plan *reply.Plan) repliesAnswer {
 	a := repliesAnswer{Ignored: plan.Count(reply.Ignored), Problems: plan.Problems(), importAnswer: importAnswer{
 		Accepted: plan.Count(reply.Saved) + plan.Count(reply.Ready), Rejected: plan.Count(reply.ToDecide) + len(plan.Problems()),
 		Unchanged: plan.Count(reply.Unchanged), DryRun: c.DryRun,
@@ -210,7 +210,7 @@ func (c *ImportRepliesCmd) answerFor(plan *reply.Plan) repliesAnswer {
 			about, asksFor = it.Support.Person, it.Support.Kind.String()
 		}
 		a.Replies = append(a.Replies, replyOut{
-			it.Source, it.Sender(), it.Subject, cli.IdText(about), it.Answer(), it.Outcome, it.Reason, cli.WaysOut(waysToDecide(&it)),
+			it.Source, it.Sender(), it.Subject, cli.IDText(about), it.Answer(), it.Outcome, it.Reason, cli.WaysOut(waysToDecide(&it)),
 			it.Text(), it.Doubtful(), it.SignatureOnly(), it.WithNote(), asksFor,
 		})
 	}
@@ -230,7 +230,7 @@ func waysToDecide(it *reply.Item) []command.Way {
 
 func printReplies(p *cli.Paper, plan *reply.Plan) {
 	for _, it := range plan.Items {
-		p.F("%s: %s (%s)\n", it.Status(), it.Sender(), it.Source)
+		p.Printf("%s: %s (%s)\n", it.Status(), it.Sender(), it.Source)
 		texts := []string{it.Summary, it.Reason}
 		if words := it.Excerpt(); words != "" && words != it.Doubtful() {
 			texts = append(texts, "They wrote: "+words)
@@ -242,18 +242,18 @@ func printReplies(p *cli.Paper, plan *reply.Plan) {
 		}
 		for _, text := range append(texts, it.TaskStatus()) {
 			if text != "" {
-				p.F("    %s\n", cli.Line(text))
+				p.Printf("    %s\n", cli.OneLine(text))
 			}
 		}
 		if cli.ShowWays(p, waysToDecide(&it)); it.SaveAnyway() != nil {
-			p.F("    Save as a task: add --save %q\n", it.Source)
+			p.Printf("    Save as a task: add --save %q\n", it.Source)
 		} else if it.Support != nil && it.Support.Person.IsZero() {
-			p.F("    Add as a colleague: add --add-colleague %q\n", it.Source)
+			p.Printf("    Add as a colleague: add --add-colleague %q\n", it.Source)
 		} else if it.SignatureOnly() {
-			p.F("    If that is only a signature: add --signatures\n")
+			p.Printf("    If that is only a signature: add --signatures\n")
 		} else if it.Choice() == "accept" {
-			p.F("    Accept with the other replies: add --accept %q\n", it.Source)
+			p.Printf("    Accept with the other replies: add --accept %q\n", it.Source)
 		}
 	}
-	p.F("%s\n", plan)
+	p.Printf("%s\n", plan)
 }

@@ -32,11 +32,11 @@ func (c *importArg) find(e *cli.Env, s *sqlite.Store) (*intake.Last, error) {
 	return nil, core.Errorf(core.Refused, "There is no import to undo on this computer.")
 }
 
-type ImportListCmd struct{}
+type ListCmd struct{}
 
 // Run lists the imports, newest first.
-func (c *ImportListCmd) Run(e *cli.Env) error {
-	return e.With(func(s *sqlite.Store, _ command.Me) error {
+func (c *ListCmd) Run(e *cli.Env) error {
+	return e.WithStore(func(s *sqlite.Store, _ command.Me) error {
 		all, err := intake.Imports(e.Ctx, s)
 		if err != nil {
 			return err
@@ -46,17 +46,17 @@ func (c *ImportListCmd) Run(e *cli.Env) error {
 		for _, l := range all {
 			partly := len(l.Retry) > 0
 			out = append(out, map[string]any{"number": l.Number, "file": l.File, "what": l.What, "rows": l.Rows, "partly_undone": partly})
-			rows = append(rows, []string{fmt.Sprint(l.Number), l.File, l.What, fmt.Sprint(l.Rows), cli.Known(partly, "Partly undone")})
+			rows = append(rows, []string{fmt.Sprint(l.Number), l.File, l.What, fmt.Sprint(l.Rows), cli.If(partly, "Partly undone")})
 		}
-		return e.Answer(cli.List(out), func(p *cli.Paper) { cli.Table(p, "NUMBER|FILE|TYPE|ROWS|STATUS", rows) })
+		return e.Answer(cli.OrEmpty(out), func(p *cli.Paper) { cli.Table(p, "NUMBER|FILE|TYPE|ROWS|STATUS", rows) })
 	})
 }
 
-type ImportWithdrawCmd struct{ importArg }
+type WithdrawCmd struct{ importArg }
 
 // Run stops the searches of one cohort.
-func (c *ImportWithdrawCmd) Run(e *cli.Env) error {
-	return e.With(func(s *sqlite.Store, _ command.Me) error {
+func (c *WithdrawCmd) Run(e *cli.Env) error {
+	return e.WithStore(func(s *sqlite.Store, _ command.Me) error {
 		l, err := c.find(e, s)
 		if err != nil {
 			return err
@@ -66,17 +66,17 @@ func (c *ImportWithdrawCmd) Run(e *cli.Env) error {
 			return err
 		}
 		return e.Answer(map[string]any{"file": l.File, "stopped": n}, func(p *cli.Paper) {
-			p.F("Searches and requests stopped for the people in %s: %d.\n", cli.Line(l.File), n)
+			p.Printf("Searches and requests stopped for the people in %s: %d.\n", cli.OneLine(l.File), n)
 		})
 	})
 }
 
-// ImportUndoCmd undoes one of this computer's imports.
-type ImportUndoCmd struct{ importArg }
+// UndoCmd undoes one of this computer's imports.
+type UndoCmd struct{ importArg }
 
 // Run takes it back.
-func (c *ImportUndoCmd) Run(e *cli.Env) error {
-	return e.With(func(s *sqlite.Store, _ command.Me) error {
+func (c *UndoCmd) Run(e *cli.Env) error {
+	return e.WithStore(func(s *sqlite.Store, _ command.Me) error {
 		last, err := c.find(e, s)
 		if err != nil {
 			return err
@@ -89,7 +89,7 @@ func (c *ImportUndoCmd) Run(e *cli.Env) error {
 		for i, left := range u.Stays {
 			stays = append(stays, map[string]string{last.What: left.Subject.String(), "why": left.Why})
 			if i < maxPrinted {
-				e.Say("Record %s%s was not undone: %s", cli.Short(left.Subject), cli.Known(left.Name != "", " ("+cli.Line(left.Name)+")"), cli.Line(left.Why))
+				e.Say("Record %s%s was not undone: %s", cli.ShortID(left.Subject), cli.If(left.Name != "", " ("+cli.OneLine(left.Name)+")"), cli.OneLine(left.Why))
 			}
 		}
 		if more := len(u.Stays) - maxPrinted; more > 0 {
@@ -106,7 +106,7 @@ func (c *ImportUndoCmd) Run(e *cli.Env) error {
 			} else if len(u.Stays) > 0 {
 				outcome = "partly undone"
 			}
-			p.F("%s\n", cli.Line(fmt.Sprintf("Settle has %s the import of %s. Records undone: %d. Records not undone: %d.", outcome, last.File, u.Taken, len(u.Stays))))
+			p.Printf("%s\n", cli.OneLine(fmt.Sprintf("Settle has %s the import of %s. Records undone: %d. Records not undone: %d.", outcome, last.File, u.Taken, len(u.Stays))))
 		}); err != nil {
 			return err
 		}

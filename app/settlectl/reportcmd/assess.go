@@ -105,14 +105,14 @@ func (c *AssessCmd) readAnswers(p *progress.Progress, org string) (answers []pro
 	return answers, l, nil
 }
 
-func showAssessment(e *cli.Env, theProgress *progress.Progress, org string, l progress.List) error {
-	cover, err := theProgress.Cover(e.Ctx, progress.CoverMonths)
+func showAssessment(e *cli.Env, scheme *progress.Progress, org string, l progress.List) error {
+	cover, err := scheme.Cover(e.Ctx, progress.CoverMonths)
 	if err != nil {
 		return err
 	}
-	out, standings := assessmentOut{Org: org, List: l.Key}, theProgress.Assessment(org, l)
+	out, standings := assessmentOut{Org: org, List: l.Key}, scheme.Assessment(org, l)
 	for _, s := range standings {
-		figures := cli.List(theProgress.FiguresBeside(org, s.Item, cover))
+		figures := cli.OrEmpty(scheme.FiguresBeside(org, s.Item, cover))
 		item := assessedItemOut{s.Key, s.Question, ratingOutOf(l, s.Now), s.Change, figures, s.Suggestion, []ratingOut{}}
 		for _, a := range s.History {
 			item.History = append(item.History, ratingOutOf(l, a))
@@ -120,14 +120,14 @@ func showAssessment(e *cli.Env, theProgress *progress.Progress, org string, l pr
 		out.Items = append(out.Items, item)
 	}
 	return e.Answer(out, func(p *cli.Paper) {
-		p.F("%s: %s\n", l.Label, cli.Line(theProgress.Name(org)))
+		p.Printf("%s: %s\n", l.Label, cli.OneLine(scheme.Name(org)))
 		for i, s := range standings {
-			p.F("\n%s: %s\n", s.Key, s.Question)
+			p.Printf("\n%s: %s\n", s.Key, s.Question)
 			pairs := []string{"  Answer", l.Word(s.Now.Rating), "  Evidence", s.Now.Evidence, "  Change", s.Change}
 			for _, figure := range out.Items[i].Figures {
 				pairs = append(pairs, "  Settle's figures", figure)
 			}
-			cli.Lines(p, append(pairs, "  Suggested pledge", s.Suggestion)...)
+			cli.Pairs(p, append(pairs, "  Suggested pledge", s.Suggestion)...)
 		}
 	})
 }

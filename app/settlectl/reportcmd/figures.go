@@ -80,20 +80,20 @@ func showFigures(e *cli.Env, name string, years []progress.Year) error {
 	}
 	return e.Answer(out, func(p *cli.Paper) {
 		if len(years) == 0 {
-			p.F("%s has no workforce figures. Add them with settlectl figures set or settlectl figures import.\n", cli.Line(name))
+			p.Printf("%s has no workforce figures. Add them with settlectl figures set or settlectl figures import.\n", cli.OneLine(name))
 			return
 		}
 		for _, y := range years {
 			section := y.Section()
-			p.F("%s: %s\n", section.Heading, cli.Line(name))
+			p.Printf("%s: %s\n", section.Heading, cli.OneLine(name))
 			if section.Table != nil {
-				p.Columns(PrintedRows(section.Table))
+				p.Columns(cli.PrintedRows(section.Table))
 			}
 			for _, text := range append(section.Paragraphs, "") {
-				p.F("%s\n", cli.Line(text))
+				p.Printf("%s\n", cli.OneLine(text))
 			}
 		}
-		p.F("%s\n", progress.FiguresNote)
+		p.Printf("%s\n", progress.FiguresNote)
 	})
 }
 
@@ -172,7 +172,7 @@ func (c *figuresImportCmd) Run(e *cli.Env) error {
 		return err
 	}
 	for _, note := range notes {
-		e.Say("%s", cli.Line(note))
+		e.Say("%s", cli.OneLine(note))
 	}
 	return saveFigures(e, c.Org, years, c.DryRun)
 }
@@ -186,7 +186,7 @@ func (c *figuresTemplateCmd) Run(e *cli.Env) error {
 	if err := e.WriteFile(c.File, intake.FiguresTemplate(c.File, e.Time().Year())); err != nil {
 		return err
 	}
-	return e.Answer(map[string]string{"file": c.File}, func(p *cli.Paper) { p.F("The template has been saved as %s.\n", cli.Line(c.File)) })
+	return e.Answer(map[string]string{"file": c.File}, func(p *cli.Paper) { p.Printf("The template has been saved as %s.\n", cli.OneLine(c.File)) })
 }
 
 type figuresRemoveCmd struct {
@@ -205,6 +205,6 @@ func (c *figuresRemoveCmd) Run(e *cli.Env) error {
 		if _, err := e.Do(s, progress.SaveFigures{Org: org, Years: []progress.Year{progress.NewYear(year)}, Replace: true}); err != nil {
 			return err
 		}
-		return e.Answer(map[string]int{"removed": year}, func(p *cli.Paper) { p.F("Removed the figures for %d.\n", year) })
+		return e.Answer(map[string]int{"removed": year}, func(p *cli.Paper) { p.Printf("Removed the figures for %d.\n", year) })
 	})
 }

@@ -39,7 +39,7 @@ func pledgesOut(p *progress.Progress, pledges []query.Pledge) ([]pledgeOut, func
 	var rows [][]string
 	for _, x := range pledges {
 		out = append(out, pledgeOut{x.ID, x.Org, x.Text, x.Item, x.Owner, x.OwnerName, x.Due, x.State, x.Overdue(p.Today)})
-		rows = append(rows, []string{cli.Short(x.ID), x.Org, p.Status(x), x.Due.Short(), progress.OwnerOf(x), x.Text})
+		rows = append(rows, []string{cli.ShortID(x.ID), x.Org, p.Status(x), x.Due.Short(), progress.OwnerOf(x), x.Text})
 	}
 	return out, func(p *cli.Paper) { cli.Table(p, "ID|ORG|STATUS|DUE|OWNER|PLEDGE", rows) }
 }
@@ -58,12 +58,12 @@ func (c *pledgeListCmd) Run(e *cli.Env) error {
 		out, show := pledgesOut(progress, progress.Plan(org))
 		return e.Answer(out, func(p *cli.Paper) {
 			if len(out) == 0 {
-				p.F("There are no pledges yet. Add one with settlectl pledge add.\n")
+				p.Printf("There are no pledges yet. Add one with settlectl pledge add.\n")
 			} else {
 				show(p)
 			}
 			for _, s := range progress.Suggestions(org) {
-				p.F("\nSuggested: %s\n    %s\n", s.Suggestion, cli.Words("pledge add --org", org, "--item", s.Key, "--due DATE"))
+				p.Printf("\nSuggested: %s\n    %s\n", s.Suggestion, cli.ShellLine("pledge add --org", org, "--item", s.Key, "--due DATE"))
 			}
 		})
 	})
@@ -87,7 +87,7 @@ func (c *pledgeAddCmd) Run(e *cli.Env) error {
 		c.Text = item.Pledge
 	}
 	return withProgress(e, c.Org, func(s *sqlite.Store, _ *progress.Progress, org string) error {
-		owner, err := Colleague(e, s, c.Owner)
+		owner, err := cli.FindMember(e, s, c.Owner)
 		if err != nil {
 			return err
 		}
@@ -130,12 +130,12 @@ func changePledge(e *cli.Env, typed, owner string, change progress.ChangePledge)
 	return withProgress(e, "", func(s *sqlite.Store, p *progress.Progress, _ string) (err error) {
 		change.Pledge, err = cli.Pick("a pledge", typed, func(offset int) ([]core.ID, error) {
 			page := p.Pledges[offset:min(offset+cli.PageRows, len(p.Pledges))]
-			return cli.Ids(page, nil, func(x query.Pledge) core.ID { return x.ID })
+			return cli.IDs(page, nil, func(x query.Pledge) core.ID { return x.ID })
 		})
 		if err != nil {
 			return err
 		}
-		if change.Owner, err = Colleague(e, s, owner); err != nil {
+		if change.Owner, err = cli.FindMember(e, s, owner); err != nil {
 			return err
 		}
 		if _, err := e.Do(s, change); err != nil {

@@ -18,16 +18,16 @@ import (
 	"settle.example/settle/marketplace/sqlite"
 )
 
-// ReportFlags are the flags that the reports of nights and of help share.
-type ReportFlags struct {
-	From     core.Date       `year:"nearest" xor:"from" placeholder:"DATE" help:"The start date for the report."`
-	To       core.Date       `year:"nearest" xor:"to" placeholder:"DATE" help:"The end date for the report. This date is not included."`
-	Year     financialYear   `xor:"from,to" placeholder:"YEAR" help:"Cover the NHS financial year that starts on 1 April of this year."`
-	By       nights.NightsBy `placeholder:"WHAT" help:"How to group the figures: month, host_org, guest_org, area, staff_group or, for nights, supply (the type of room). Use commas to choose more than one."`
-	Follow   bool            `help:"If an organisation has closed or merged, count it under the organisation that replaced it."`
-	Format   string          `enum:"auto,table,csv,json,xlsx,pdf,html" default:"auto" help:"The format: table, csv, json, xlsx, pdf or html. Default: based on the --out file name, or table if there is no file."`
-	Out      string          `placeholder:"FILE" type:"path" help:"Save the report to this file. Required for xlsx and pdf."`
-	Internal bool            `help:"Show the low figures that are normally hidden to protect privacy. The report is for the scheme's managers, and no host should read it. Only coordinators can do this."`
+// reportFlags are the flags that the reports of nights and of help share.
+type reportFlags struct {
+	From     core.Date     `year:"nearest" xor:"from" placeholder:"DATE" help:"The start date for the report."`
+	To       core.Date     `year:"nearest" xor:"to" placeholder:"DATE" help:"The end date for the report. This date is not included."`
+	Year     financialYear `xor:"from,to" placeholder:"YEAR" help:"Cover the NHS financial year that starts on 1 April of this year."`
+	By       nights.By     `placeholder:"WHAT" help:"How to group the figures: month, host_org, guest_org, area, staff_group or, for nights, supply (the type of room). Use commas to choose more than one."`
+	Follow   bool          `help:"If an organisation has closed or merged, count it under the organisation that replaced it."`
+	Format   string        `enum:"auto,table,csv,json,xlsx,pdf,html" default:"auto" help:"The format: table, csv, json, xlsx, pdf or html. Default: based on the --out file name, or table if there is no file."`
+	Out      string        `placeholder:"FILE" type:"path" help:"Save the report to this file. Required for xlsx and pdf."`
+	Internal bool          `help:"Show the low figures that are normally hidden to protect privacy. The report is for the scheme's managers, and no host should read it. Only coordinators can do this."`
 
 	isCoordinator bool
 }
@@ -45,12 +45,12 @@ func (y *financialYear) UnmarshalText(text []byte) error {
 	return nil
 }
 
-func (c *ReportFlags) filter() nights.NightsFilter {
-	return nights.NightsFilter{From: c.From, To: c.To, By: c.By, Follow: c.Follow}
+func (c *reportFlags) filter() nights.Filter {
+	return nights.Filter{From: c.From, To: c.To, By: c.By, Follow: c.Follow}
 }
 
 // withHelp checks the flags and the user's rights, and counts the help, which both reports include.
-func (c *ReportFlags) withHelp(e *cli.Env, write func(*sqlite.Store, report.Help) error) error {
+func (c *reportFlags) withHelp(e *cli.Env, write func(*sqlite.Store, report.Help) error) error {
 	if err := c.chooseFormat(e); err != nil {
 		return err
 	}
@@ -59,7 +59,7 @@ func (c *ReportFlags) withHelp(e *cli.Env, write func(*sqlite.Store, report.Help
 		return core.Errorf(core.Invalid, "The end date must be after the start date. You entered %s to %s. "+
 			"Enter a later date for --to.", c.From.Long(), c.To.Long())
 	}
-	return e.With(func(s *sqlite.Store, me command.Me) error {
+	return e.WithStore(func(s *sqlite.Store, me command.Me) error {
 		c.isCoordinator = me.Roles.Has(core.RoleCoordinator)
 		if c.Internal && !c.isCoordinator {
 			return core.Errorf(core.NotAllowed, "Only a coordinator can see the low figures that are "+
@@ -73,12 +73,12 @@ func (c *ReportFlags) withHelp(e *cli.Env, write func(*sqlite.Store, report.Help
 		if err != nil {
 			return err
 		}
-		counts, err := nights.Read(e.Ctx, s, c.filter())
+		counts, err := nights.CountHelp(e.Ctx, s, c.filter())
 		if err != nil {
 			return err
 		}
 		names := members.OrgNames{Recorded: orgs}
-		return write(s, report.Help{Counts: counts, Scope: report.Ledger{
+		return write(s, report.Help{HelpCounts: counts, Scope: report.Ledger{
 			By: c.By, From: c.From, To: c.To, System: me.System, Made: e.Time(), Internal: c.Internal, Rehearsal: me.Rehearsal,
 			Org: names.Name, Group: ref.StaffGroupLabel, SeveralTrusts: !me.OneTrust,
 		}})
@@ -86,7 +86,7 @@ func (c *ReportFlags) withHelp(e *cli.Env, write func(*sqlite.Store, report.Help
 }
 
 // pointToInternal follows a report whose figures are all hidden.
-func (c *ReportFlags) pointToInternal(e *cli.Env, why string) {
+func (c *reportFlags) pointToInternal(e *cli.Env, why string) {
 	how := report.AskForInternal
 	if c.isCoordinator {
 		how = "To create one, add --internal."
@@ -95,7 +95,7 @@ func (c *ReportFlags) pointToInternal(e *cli.Env, why string) {
 }
 
 // deliver writes to the file, or to standard output.
-func (c *ReportFlags) deliver(e *cli.Env, write func(io.Writer) error) error {
+func (c *reportFlags) deliver(e *cli.Env, write func(io.Writer) error) error {
 	if c.Format == "csv" && !c.Internal { // the file has no notes
 		e.Say("%s", report.CompareNote)
 	}
@@ -119,7 +119,7 @@ func (c *ReportFlags) deliver(e *cli.Env, write func(io.Writer) error) error {
 	return nil
 }
 
-func (c *ReportFlags) WriteReport(w io.Writer, r report.Report) error {
+func (c *reportFlags) writeReport(w io.Writer, r report.Report) error {
 	switch c.Format {
 	case "csv":
 		return report.WriteCSV(w, r, report.CSV{BOM: isFile(w)}) // other programs read what is piped
@@ -140,14 +140,14 @@ func isFile(w io.Writer) bool {
 		return false
 	}
 	info, err := f.Stat()
-	return err == nil && disk.IsOrdinary(info.Mode())
+	return err == nil && disk.IsOrdinaryFile(info.Mode())
 }
 
-func (c *ReportFlags) chooseFormat(e *cli.Env) error {
+func (c *reportFlags) chooseFormat(e *cli.Env) error {
 	if c.Format == "auto" {
 		c.Format = cmp.Or(report.FormatOf(c.Out), "table")
 	}
-	if e.Json && c.Format == "table" {
+	if e.JSON && c.Format == "table" {
 		c.Format = "json"
 	}
 	if c.Out == "" && (c.Format == "xlsx" || c.Format == "pdf") {

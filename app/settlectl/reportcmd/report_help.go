@@ -11,7 +11,7 @@ import (
 )
 
 // HelpReportCmd reports the help that volunteers gave.
-type HelpReportCmd struct{ ReportFlags }
+type HelpReportCmd struct{ reportFlags }
 
 // Help explains the figures.
 func (*HelpReportCmd) Help() string {
@@ -27,9 +27,9 @@ func (c *HelpReportCmd) Run(e *cli.Env) error {
 	return c.withHelp(e, func(_ *sqlite.Store, h report.Help) error {
 		err := c.deliver(e, func(w io.Writer) error {
 			if c.Format == "json" {
-				return (&cli.Env{Out: w, Json: true}).Answer(helpGivenOf(h), nil)
+				return (&cli.Env{Out: w, JSON: true}).Answer(helpGivenOf(h), nil)
 			}
-			return c.WriteReport(w, h.Report())
+			return c.writeReport(w, h.Report())
 		})
 		if err == nil && c.Out != "" && h.Withheld() {
 			c.pointToInternal(e, h.WhyWithheld())
@@ -66,8 +66,8 @@ type helpFiguresOut struct {
 
 func helpFigures(c report.HelpCells) helpFiguresOut {
 	return helpFiguresOut{
-		Pickups: number(c[nights.Pickups]), Buddies: number(c[nights.Buddies]), Mentoring: number(c[nights.Mentoring]),
-		Coaching: number(c[nights.Coaching]), Practical: number(c[nights.Practical]),
+		Pickups: number(c[nights.HelpPickups]), Buddies: number(c[nights.HelpBuddies]), Mentoring: number(c[nights.HelpMentoring]),
+		Coaching: number(c[nights.HelpCoaching]), Practical: number(c[nights.HelpPractical]),
 	}
 }
 

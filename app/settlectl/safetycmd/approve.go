@@ -32,7 +32,7 @@ func (c *ApproveCmd) Run(e *cli.Env) error {
 	if c.Room != "" && (len(c.People) > 1 || checks&safety.CheckHome == 0) {
 		return cli.UsageError{Err: errors.New("use --room with one person and the home check")}
 	}
-	return e.With(func(s *sqlite.Store, me command.Me) (err error) {
+	return e.WithStore(func(s *sqlite.Store, me command.Me) (err error) {
 		approve := safety.Approve{Checks: checks, On: c.On, Withdraw: c.Withdraw}
 		if approve.People, err = cli.ResolveEach(s, c.People, e.Person); err != nil {
 			return err
@@ -45,14 +45,14 @@ func (c *ApproveCmd) Run(e *cli.Env) error {
 		if _, err := e.Do(s, approve); err != nil {
 			return err
 		}
-		all, policy, err := approvals(e, s)
+		all, policy, err := readApprovals(e, s)
 		if err != nil {
 			return err
 		}
 		all = slices.DeleteFunc(all, func(a safety.Approval) bool { return !slices.Contains(approve.People, a.Person) })
 		for _, id := range approve.People {
 			if !slices.ContainsFunc(all, func(a safety.Approval) bool { return a.Person == id }) {
-				e.Say("The change for %s has been saved, but they do not need approval at the moment.", cli.Short(id))
+				e.Say("The change for %s has been saved, but they do not need approval at the moment.", cli.ShortID(id))
 			}
 		}
 		return e.Answer(approvalsOut(all, policy), func(p *cli.Paper) { showApprovals(p, all, me) })
@@ -69,18 +69,18 @@ type ApprovalsCmd struct {
 
 // Run changes the policy where asked to, and lists the approvals.
 func (c *ApprovalsCmd) Run(e *cli.Env) error {
-	return e.With(func(s *sqlite.Store, me command.Me) error {
+	return e.WithStore(func(s *sqlite.Store, me command.Me) error {
 		if err := c.setPolicy(e, s); err != nil {
 			return err
 		}
-		all, policy, err := approvals(e, s)
+		all, policy, err := readApprovals(e, s)
 		if err != nil {
 			return err
 		}
 		return e.Answer(approvalsOut(all, policy), func(p *cli.Paper) {
 			showPolicy(p, policy)
-			if p.F("\n"); len(all) == 0 {
-				p.F("There are no hosts or volunteers to show.\n")
+			if p.Printf("\n"); len(all) == 0 {
+				p.Printf("There are no hosts or volunteers to show.\n")
 			}
 			showApprovals(p, all, me)
 		})
@@ -111,7 +111,7 @@ func (c *ApprovalsCmd) setPolicy(e *cli.Env, s *sqlite.Store) error {
 	return err
 }
 
-func approvals(e *cli.Env, s *sqlite.Store) ([]safety.Approval, safety.Policy, error) {
+func readApprovals(e *cli.Env, s *sqlite.Store) ([]safety.Approval, safety.Policy, error) {
 	policy, err := safety.ReadAll(e.Ctx, s, safety.PolicyOf)
 	if err != nil {
 		return nil, policy, err
@@ -155,18 +155,18 @@ func approvalsOut(all []safety.Approval, policy safety.Policy) []approvalOut {
 }
 
 func approvedAs(a safety.Approval) []string {
-	all := []string{cli.Known(a.Host, "host"), cli.Known(a.Volunteer, "volunteer"), cli.Known(a.Driver, "driver")}
+	all := []string{cli.If(a.Host, "host"), cli.If(a.Volunteer, "volunteer"), cli.If(a.Driver, "driver")}
 	return slices.DeleteFunc(all, func(role string) bool { return role == "" })
 }
 
 func showPolicy(p *cli.Paper, policy safety.Policy) {
 	if policy.Required {
-		p.F("Approval is required. Nobody can be placed with a host or volunteer who is not approved.\n")
+		p.Printf("Approval is required. Nobody can be placed with a host or volunteer who is not approved.\n")
 	} else {
-		p.F("Approval is not required. Settle warns leads about hosts and volunteers who are not approved.\n")
+		p.Printf("Approval is not required. Settle warns leads about hosts and volunteers who are not approved.\n")
 	}
 	codes := func(c safety.Checks) string { return strings.Join(c.Codes(), ", ") }
-	cli.Lines(p, "Checks for hosts", codes(policy.Host), "Checks for volunteers", codes(policy.Volunteer),
+	cli.Pairs(p, "Checks for hosts", codes(policy.Host), "Checks for volunteers", codes(policy.Volunteer),
 		"Checks for drivers", codes(policy.Driver))
 }
 
@@ -177,7 +177,7 @@ func showApprovals(p *cli.Paper, all []safety.Approval, me command.Me) {
 		if a.Person == me.Person {
 			progress = a.OwnProgress()
 		}
-		rows = append(rows, []string{cli.Short(a.Person), a.Name, a.Org, plural.And(approvedAs(a)), progress})
+		rows = append(rows, []string{cli.ShortID(a.Person), a.Name, a.Org, plural.And(approvedAs(a)), progress})
 	}
 	if len(rows) > 0 {
 		cli.Table(p, "PERSON|NAME|ORGANISATION|ROLE|APPROVAL", rows)

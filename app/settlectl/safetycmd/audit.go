@@ -2,14 +2,11 @@ package safetycmd
 
 import (
 	"errors"
-	"slices"
 
 	"settle.example/settle/app/settlectl/cli"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/members"
-	"settle.example/settle/marketplace/members/leaver"
 	"settle.example/settle/marketplace/privacy/accesslog"
 	"settle.example/settle/marketplace/report"
 	"settle.example/settle/marketplace/sqlite"
@@ -42,7 +39,7 @@ func (c *AuditCmd) Run(e *cli.Env) error {
 	if c.From != 0 && c.To != 0 && c.To < c.From {
 		return cli.UsageError{Err: errors.New("the date for --to must be the same as or after the date for --from")}
 	}
-	return e.With(func(s *sqlite.Store, me command.Me) error {
+	return e.WithStore(func(s *sqlite.Store, me command.Me) error {
 		log, err := accesslog.Read(e.Ctx, s)
 		filter := accesslog.Filter{Kind: c.Kind, Org: string(c.Org), From: c.From, To: c.To}
 		if err == nil && c.Person != "" {
@@ -59,7 +56,7 @@ func (c *AuditCmd) Run(e *cli.Env) error {
 			if err := e.ExportFile(log.Export(), c.Out, write); err != nil {
 				return err
 			}
-			e.Say("The access log has been saved as %s. It contains members’ names, so keep it private.", cli.Line(c.Out))
+			e.Say("The access log has been saved as %s. It contains members’ names, so keep it private.", cli.OneLine(c.Out))
 		}
 		return printLog(e, log)
 	})
@@ -68,7 +65,7 @@ func (c *AuditCmd) Run(e *cli.Env) error {
 func printLog(e *cli.Env, log accesslog.Log) error {
 	out := make([]eventOut, len(log))
 	for i, x := range log {
-		out[i] = eventOut{cli.Instant(x.At), x.Kind, x.By, cli.IdText(x.ByID), x.What, x.About, cli.IdText(x.AboutID), x.Org, x.Computer.String()}
+		out[i] = eventOut{cli.InstantText(x.At), x.Kind, x.By, cli.IDText(x.ByID), x.What, x.About, cli.IDText(x.AboutID), x.Org, x.Computer.String()}
 	}
 	return e.Answer(out, func(p *cli.Paper) {
 		var rows [][]string
@@ -78,40 +75,6 @@ func printLog(e *cli.Env, log accesslog.Log) error {
 		if len(rows) > 0 {
 			cli.Table(p, "WHEN|DONE BY|ABOUT|ORGANISATION|WHAT HAPPENED", rows)
 		}
-		p.F("%s.\n", plural.Of(len(log), "event"))
+		p.Printf("%s.\n", plural.Of(len(log), "event"))
 	})
-}
-
-// MarkRead ends the task about a change of access whose id was typed.
-func MarkRead(e *cli.Env, s *sqlite.Store, typed string) error {
-	var reads []accesslog.MarkRead
-	err := s.WithView(e.Ctx, func(v command.View) error {
-		alerts, err := accesslog.Alerts(v, members.AffairsOf(v).Orgs)
-		for _, a := range alerts {
-			reads = append(reads, a.Read)
-		}
-		if err != nil {
-			return err
-		}
-		news, err := leaver.NewsFor(v)
-		for _, n := range news {
-			reads = append(reads, accesslog.MarkRead{Changes: []core.Ref{n.Ref}})
-		}
-		return err
-	})
-	if err != nil {
-		return err
-	}
-	id, err := cli.Pick("a task to mark as read", typed, func(offset int) ([]core.ID, error) {
-		return cli.Ids(reads[min(offset, len(reads)):], nil, accesslog.MarkRead.ID)
-	})
-	if err != nil {
-		return err
-	}
-	i := slices.IndexFunc(reads, func(c accesslog.MarkRead) bool { return c.ID() == id })
-	if i < 0 {
-		return core.Errorf(core.NotFound, "You have no task with that ID to mark as read. Run settlectl today to check.")
-	}
-	_, err = e.Do(s, reads[i])
-	return err
 }

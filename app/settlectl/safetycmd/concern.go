@@ -35,14 +35,14 @@ type concernWriteCmd struct {
 
 // Run sends the concern and prints its code.
 func (c *concernWriteCmd) Run(e *cli.Env) error {
-	return e.With(func(s *sqlite.Store, _ command.Me) error {
+	return e.WithStore(func(s *sqlite.Store, _ command.Me) error {
 		to, err := c.chooseReaders(e, s)
 		if err != nil {
 			return err
 		}
-		if !e.Json {
+		if !e.JSON {
 			for _, g := range to {
-				e.Say("To %s. %s.", cli.Line(g.Label()), speakup.ReadsSince(g))
+				e.Say("To %s. %s.", cli.OneLine(g.Label()), speakup.ReadsSince(g))
 			}
 			e.Warn(speakup.NotAnonymous, speakup.OthersMayInfer, speakup.Emergency)
 		}
@@ -62,8 +62,8 @@ func (c *concernWriteCmd) Run(e *cli.Env) error {
 			Left    bool          `json:"left_computer"`
 			ReplyBy core.Date     `json:"reply_by"`
 		}{raised.Code, guardiansOut(to), left, due}, func(p *cli.Paper) {
-			p.F("%s\n", raised.Code)
-			e.Say("%s\n%s\n%s", speakup.KeepCode, delivery, cli.Line(speakup.IfNoReply(due, to)))
+			p.Printf("%s\n", raised.Code)
+			e.Say("%s\n%s\n%s", speakup.KeepCode, delivery, cli.OneLine(speakup.IfNoReply(due, to)))
 		})
 	})
 }
@@ -129,13 +129,13 @@ func (c concernChoice) showAfter(e *cli.Env, change func(*speakup.Inbox, core.ID
 	if c == (concernChoice{}) {
 		return cli.UsageError{Err: errors.New("enter the ID of the concern, or use --code-file if you raised the concern yourself")}
 	}
-	return e.With(func(s *sqlite.Store, _ command.Me) error {
+	return e.WithStore(func(s *sqlite.Store, _ command.Me) error {
 		in, err := c.openInbox(e, s)
 		var id core.ID
 		if err == nil && c.ID != "" {
 			id, err = cli.Pick("a concern", c.ID, func(offset int) ([]core.ID, error) {
 				all, err := in.Concerns(e.Ctx)
-				return cli.Ids(all[min(offset, len(all)):], err, func(c speakup.Concern) core.ID { return c.ID })
+				return cli.IDs(all[min(offset, len(all)):], err, func(c speakup.Concern) core.ID { return c.ID })
 			})
 		}
 		if err == nil && change != nil {
@@ -161,7 +161,7 @@ type concernOut struct {
 }
 
 func concernSummary(c speakup.Concern) concernOut {
-	return concernOut{cli.IdText(c.ID), c.State, c.Written, c.KeptUntil(), c.ReplyDue}
+	return concernOut{cli.IDText(c.ID), c.State, c.Written, c.KeptUntil(), c.ReplyDue}
 }
 
 func printConcern(e *cli.Env, s *sqlite.Store, c speakup.Concern, forWriter bool) error {
@@ -185,23 +185,23 @@ func printConcern(e *cli.Env, s *sqlite.Store, c speakup.Concern, forWriter bool
 		out.Messages = append(out.Messages, message(m))
 	}
 	return e.Answer(out, func(p *cli.Paper) {
-		p.F("This concern is %s. %s\n", c.State, cli.Line(c.About(forWriter)))
+		p.Printf("This concern is %s. %s\n", c.State, cli.OneLine(c.About(forWriter)))
 		for _, m := range c.Messages {
 			if m.Event {
-				m.Text = cli.Line(m.Text)
+				m.Text = cli.OneLine(m.Text)
 			}
-			p.F("\n%s, %s\n  %s\n", cli.Line(cmp.Or(m.Guardian, "Person speaking up")), m.At, strings.ReplaceAll(m.Text, "\n", "\n  "))
+			p.Printf("\n%s, %s\n  %s\n", cli.OneLine(cmp.Or(m.Guardian, "Person speaking up")), m.At, strings.ReplaceAll(m.Text, "\n", "\n  "))
 		}
 		if forWriter && len(c.Proposed) > 0 {
-			p.F("\nTo agree, run settlectl concern hand-over --to %s --code-file FILE. "+
-				"Replace FILE with the name of the file that contains your code.\n", cli.Short(c.Proposed[0].Person))
+			p.Printf("\nTo agree, run settlectl concern hand-over --to %s --code-file FILE. "+
+				"Replace FILE with the name of the file that contains your code.\n", cli.ShortID(c.Proposed[0].Person))
 		}
 		switch {
 		case !forWriter || c.State == speakup.Closed:
 		case len(c.Readers) == 0:
-			p.F("\n%s To do this, use settlectl concern hand-over.\n", speakup.NoReaders)
+			p.Printf("\n%s To do this, use settlectl concern hand-over.\n", speakup.NoReaders)
 		case c.ReplyDue != 0:
-			p.F("\n%s\n%s\n", delivery, cli.Line(speakup.IfNoReply(c.ReplyDue, c.Readers)))
+			p.Printf("\n%s\n%s\n", delivery, cli.OneLine(speakup.IfNoReply(c.ReplyDue, c.Readers)))
 		}
 	})
 }
@@ -210,7 +210,7 @@ type concernListCmd struct{}
 
 // Run lists the concerns without their text.
 func (concernListCmd) Run(e *cli.Env) error {
-	return e.With(func(s *sqlite.Store, _ command.Me) error {
+	return e.WithStore(func(s *sqlite.Store, _ command.Me) error {
 		in := speakup.ForGuardian(s)
 		all, err := in.Concerns(e.Ctx)
 		if err != nil {
@@ -223,11 +223,11 @@ func (concernListCmd) Run(e *cli.Env) error {
 		e.Warn(warnings...)
 		out, rows := []concernOut{}, [][]string{}
 		for _, c := range all {
-			out, rows = append(out, concernSummary(c)), append(rows, []string{cli.Short(c.ID), string(c.State), c.Written.Long(), c.NextStep()})
+			out, rows = append(out, concernSummary(c)), append(rows, []string{cli.ShortID(c.ID), string(c.State), c.Written.Long(), c.NextStep()})
 		}
 		return e.Answer(out, func(p *cli.Paper) {
 			if len(rows) == 0 {
-				p.F("There are no concerns for you on this computer.\n")
+				p.Printf("There are no concerns for you on this computer.\n")
 				return
 			}
 			cli.Table(p, "Concern|Status|Date sent|Next step", rows)

@@ -39,7 +39,7 @@ type guardianOut struct {
 func guardiansOut(all []members.Guardian) []guardianOut {
 	out := []guardianOut{}
 	for _, g := range all {
-		o := guardianOut{Person: cli.IdText(g.Person), Name: g.Name, Org: g.Org, Phone: g.Phone, Hours: g.Hours, Deputy: g.Deputy}
+		o := guardianOut{Person: cli.IDText(g.Person), Name: g.Name, Org: g.Org, Phone: g.Phone, Hours: g.Hours, Deputy: g.Deputy}
 		for _, c := range g.Reading() {
 			o.ReadsConcerns, o.Computers, o.Since = true, o.Computers+1, c.Since
 		}
@@ -53,7 +53,7 @@ func (c *GuardianCmd) Run(e *cli.Env) error {
 	if !c.Set && *c != (GuardianCmd{All: c.All}) {
 		return cli.UsageError{Err: errors.New("add --set to change a guardian's details")}
 	}
-	return e.With(func(s *sqlite.Store, _ command.Me) error {
+	return e.WithStore(func(s *sqlite.Store, _ command.Me) error {
 		if c.Set {
 			if err := c.saveDetails(e, s); err != nil {
 				return err
@@ -66,12 +66,12 @@ func (c *GuardianCmd) Run(e *cli.Env) error {
 		all = slices.DeleteFunc(all, func(g members.Guardian) bool { return !g.Serving || !g.Local && !c.All && c.Person == "" })
 		return e.Answer(guardiansOut(all), func(p *cli.Paper) {
 			if len(speakup.Local(all)) == 0 {
-				p.F("%s\n\n", speakup.NoGuardian)
+				p.Printf("%s\n\n", speakup.NoGuardian)
 			}
 			for _, g := range all {
-				p.F("%s, %s\n  %s\n  %s\n\n", cli.Line(g.Label()), cli.Line(g.OrgName), cli.Line(g.Contact()), speakup.ReadsSince(g))
+				p.Printf("%s, %s\n  %s\n  %s\n\n", cli.OneLine(g.Label()), cli.OneLine(g.OrgName), cli.OneLine(g.Contact()), speakup.ReadsSince(g))
 			}
-			p.F("%s\n%s\n", speakup.Emergency, command.RuleOn("speak_up_advice", core.DateOf(e.Time())))
+			p.Printf("%s\n%s\n", speakup.Emergency, command.RuleOn("speak_up_advice", core.DateOf(e.Time())))
 		})
 	})
 }
@@ -87,18 +87,12 @@ func (c *GuardianCmd) saveDetails(e *cli.Env, s *sqlite.Store) (err error) {
 	if err != nil {
 		return err
 	}
-	SetIfGiven(&d.Phone, c.Phone)
-	SetIfGiven(&d.Hours, c.Hours)
-	SetIfGiven(&d.Deputy, c.Deputy)
-	SetIfGiven(&d.ReadsHere, c.ReadsConcerns)
+	cli.SetIfGiven(&d.Phone, c.Phone)
+	cli.SetIfGiven(&d.Hours, c.Hours)
+	cli.SetIfGiven(&d.Deputy, c.Deputy)
+	cli.SetIfGiven(&d.ReadsHere, c.ReadsConcerns)
 	_, err = e.Do(s, d)
 	return err
-}
-
-func SetIfGiven[T any](value, flag *T) {
-	if flag != nil {
-		*value = *flag
-	}
 }
 
 // guardianNamed finds a serving guardian by full name or ID. It never guesses.
@@ -114,7 +108,7 @@ func guardianNamed(e *cli.Env, s *sqlite.Store, typed string) (members.Guardian,
 	if len(all) != 1 {
 		return members.Guardian{}, core.Errorf(core.NotFound,
 			"Settle is not sure which guardian you mean by %q. Enter a full name from settlectl guardian --all, or an ID "+
-				"from settlectl members.", cli.Line(cli.Clip(typed)))
+				"from settlectl members.", cli.OneLine(cli.Clip(typed)))
 	}
 	return all[0], nil
 }

@@ -47,7 +47,7 @@ func (c *incidentAddCmd) Run(e *cli.Env) error {
 	case c.AtRisk && c.Person == "":
 		return errAtRiskNeedsGuest
 	}
-	return e.With(func(s *sqlite.Store, _ command.Me) error {
+	return e.WithStore(func(s *sqlite.Store, _ command.Me) error {
 		report, err := c.report(e, s)
 		if err != nil {
 			return err
@@ -57,7 +57,7 @@ func (c *incidentAddCmd) Run(e *cli.Env) error {
 			return err
 		}
 		stops := c.Kind == safety.KindSafety && briefing.Stops != ""
-		brief(e, briefing, stops)
+		sayBriefing(e, briefing, stops)
 		if c.About == "host" && c.Pairing != "" {
 			e.Warn("A report on a match cannot be filed on a host, so this one will be filed on " + briefing.About +
 				". Name the host in your description. A coordinator can then correct who it is about.")
@@ -80,7 +80,7 @@ func (c *incidentAddCmd) Run(e *cli.Env) error {
 			Incident string `json:"incident"`
 			Stopped  bool   `json:"placements_stopped"`
 		}{id.String(), stops}, func(p *cli.Paper) {
-			p.F("%s  Your report about %s has been saved.\n", cli.Short(id), cli.Line(briefing.About))
+			p.Printf("%s  Your report about %s has been saved.\n", cli.ShortID(id), cli.OneLine(briefing.About))
 		})
 	})
 }
@@ -98,11 +98,11 @@ func (c *incidentAddCmd) report(e *cli.Env, s *sqlite.Store) (r safety.Report, e
 	return r, err
 }
 
-// brief says what someone must know before they type a report. If nobody can read it, the refusal says so instead.
-func brief(e *cli.Env, b safety.Briefing, stops bool) {
+// sayBriefing says what someone must know before they type a report. If nobody can read it, the refusal says so instead.
+func sayBriefing(e *cli.Env, b safety.Briefing, stops bool) {
 	e.Warn(b.Emergency)
 	if b.Readers != "" {
-		e.Warn(b.Readers, b.Warning, cli.Known(stops && cli.AtTerminal(), b.Stops))
+		e.Warn(b.Readers, b.Warning, cli.If(stops && cli.AtTerminal(), b.Stops))
 	}
 }
 
@@ -127,27 +127,27 @@ type incidentOut struct {
 
 func incidentRow(x *safety.Incident) incidentOut {
 	return incidentOut{
-		Incident: x.ID.String(), Kind: x.Kind, State: cmp.Or(cli.Known(x.Open, "open"), "closed"), Title: x.Title, About: x.About,
-		Person: cli.IdText(x.Person), Room: cli.IdText(x.Room), Booking: cli.IdText(x.Booking), Pairing: cli.IdText(x.Pairing),
-		Reported: cli.Instant(x.Reported), ReportedBy: x.ReportedBy, Owner: cli.IdText(x.Owner), OwnerName: x.OwnerName,
+		Incident: x.ID.String(), Kind: x.Kind, State: cmp.Or(cli.If(x.Open, "open"), "closed"), Title: x.Title, About: x.About,
+		Person: cli.IDText(x.Person), Room: cli.IDText(x.Room), Booking: cli.IDText(x.Booking), Pairing: cli.IDText(x.Pairing),
+		Reported: cli.InstantText(x.Reported), ReportedBy: x.ReportedBy, Owner: cli.IDText(x.Owner), OwnerName: x.OwnerName,
 		Stopped: !x.Stopped.IsZero(), Misfiled: x.Misfiled, AtRisk: x.AtRisk,
 	}
 }
 
 func incidentStatus(x *safety.Incident) string {
-	return cmp.Or(cli.Known(x.Open, "Open"), cli.Known(x.Misfiled, "Filed by mistake"), "Closed")
+	return cmp.Or(cli.If(x.Open, "Open"), cli.If(x.Misfiled, "Filed by mistake"), "Closed")
 }
 
 // incidentOwner is empty for a reporter, who is not told the owner.
 func incidentOwner(x *safety.Incident) string {
-	return cli.Known(!x.ReporterOnly, cmp.Or(x.OwnerName, "Nobody yet"))
+	return cli.If(!x.ReporterOnly, cmp.Or(x.OwnerName, "Nobody yet"))
 }
 
 type incidentListCmd struct{}
 
 // Run lists the incidents without their text.
 func (incidentListCmd) Run(e *cli.Env) error {
-	return e.With(func(s *sqlite.Store, _ command.Me) error {
+	return e.WithStore(func(s *sqlite.Store, _ command.Me) error {
 		all, err := safety.ReadAll(e.Ctx, s, safety.Incidents)
 		if err != nil {
 			return err
@@ -156,12 +156,12 @@ func (incidentListCmd) Run(e *cli.Env) error {
 		for _, x := range all {
 			out = append(out, incidentRow(&x))
 			rows = append(rows, []string{
-				cli.Short(x.ID), x.Kind.Label(), incidentStatus(&x), x.Reported.Date().Short(), incidentOwner(&x), x.About,
+				cli.ShortID(x.ID), x.Kind.Label(), incidentStatus(&x), x.Reported.Date().Short(), incidentOwner(&x), x.About,
 			})
 		}
 		return e.Answer(out, func(p *cli.Paper) {
 			if len(rows) == 0 {
-				p.F("There are no incidents to show.\n")
+				p.Printf("There are no incidents to show.\n")
 				return
 			}
 			cli.Table(p, "INCIDENT|TYPE|STATUS|REPORTED|OWNER|ABOUT", rows)
@@ -176,14 +176,14 @@ type incidentArg struct {
 
 // showAfter applies change if it is not nil, and prints the incident.
 func (a incidentArg) showAfter(e *cli.Env, change func(*sqlite.Store, core.ID) error) error {
-	return e.With(func(s *sqlite.Store, _ command.Me) error {
+	return e.WithStore(func(s *sqlite.Store, _ command.Me) error {
 		// Only readable incidents are searched, so a short ID reveals nothing about the others.
 		id, err := cli.Pick("an incident", a.Incident, func(offset int) ([]core.ID, error) {
 			if offset > 0 { // they come all at once
 				return nil, nil
 			}
 			all, err := safety.ReadAll(e.Ctx, s, safety.Incidents)
-			return cli.Ids(all, err, func(x safety.Incident) core.ID { return x.ID })
+			return cli.IDs(all, err, func(x safety.Incident) core.ID { return x.ID })
 		})
 		if err == nil && change != nil {
 			err = change(s, id)
@@ -200,9 +200,9 @@ func (a incidentArg) showAfter(e *cli.Env, change func(*sqlite.Store, core.ID) e
 }
 
 // addText is showAfter for a command that needs text.
-func (a incidentArg) addText(e *cli.Env, what string, theCommand func(id core.ID, text string) command.Command) error {
+func (a incidentArg) addText(e *cli.Env, what string, commandFor func(id core.ID, text string) command.Command) error {
 	return a.showAfter(e, func(s *sqlite.Store, id core.ID) error {
-		_, err := e.DoTyped(s, what, func(text string) command.Command { return theCommand(id, text) })
+		_, err := e.DoTyped(s, what, func(text string) command.Command { return commandFor(id, text) })
 		return err
 	})
 }
@@ -222,7 +222,7 @@ type incidentDetailOut struct {
 }
 
 type incidentStepOut struct {
-	StepOut
+	cli.StepOut
 	Text string `json:"text,omitempty"`
 }
 
@@ -234,10 +234,10 @@ type readerOut struct {
 func incidentDetail(x *safety.Incident) incidentDetailOut {
 	out := incidentDetailOut{
 		incidentOut: incidentRow(x), Text: x.Text, Involves: x.Involves, History: []incidentStepOut{}, Outcome: x.Outcome,
-		Closed: cli.Instant(x.Closed), KeptUntil: x.KeptUntil.String(), Readers: []readerOut{}, Correction: x.Correction,
+		Closed: cli.InstantText(x.Closed), KeptUntil: x.KeptUntil.String(), Readers: []readerOut{}, Correction: x.Correction,
 	}
 	for _, step := range x.History {
-		out.History = append(out.History, incidentStepOut{StepOut{At: cli.Instant(step.At), Who: step.By, What: step.What}, step.Text})
+		out.History = append(out.History, incidentStepOut{cli.StepOut{At: cli.InstantText(step.At), Who: step.By, What: step.What}, step.Text})
 	}
 	for _, r := range x.Readers {
 		out.Readers = append(out.Readers, readerOut{r.Person.String(), r.Name})
@@ -253,25 +253,25 @@ func showIncident(p *cli.Paper, x *safety.Incident) {
 	for _, r := range x.Readers {
 		readers = append(readers, r.Name)
 	}
-	cli.Lines(p, "Incident", x.ID.String(), "Type", x.Kind.Label(), "About", x.About,
-		"Person at risk", cli.Known(x.AtRisk, x.About), "Also involved", x.Involves,
-		"Booking", cli.Short(x.Booking), "Match", cli.Short(x.Pairing), "Status", incidentStatus(x), "Owner", incidentOwner(x),
+	cli.Pairs(p, "Incident", x.ID.String(), "Type", x.Kind.Label(), "About", x.About,
+		"Person at risk", cli.If(x.AtRisk, x.About), "Also involved", x.Involves,
+		"Booking", cli.ShortID(x.Booking), "Match", cli.ShortID(x.Pairing), "Status", incidentStatus(x), "Owner", incidentOwner(x),
 		"Who can read it", plural.And(readers), "Kept until", x.KeptUntil.Long(), "Correction", x.Correction)
-	p.F("\n%s  %s reported it\n%s\n", x.Reported, cli.Line(x.ReportedBy), cli.Paragraph(x.Text, "  "))
+	p.Printf("\n%s  %s reported it\n%s\n", x.Reported, cli.OneLine(x.ReportedBy), cli.Paragraph(x.Text, "  "))
 	for _, step := range x.History {
-		if p.F("\n%s  %s %s\n", step.At, cli.Line(step.By), cli.Line(step.What)); step.Text != "" {
-			p.F("%s\n", cli.Paragraph(step.Text, "  "))
+		if p.Printf("\n%s  %s %s\n", step.At, cli.OneLine(step.By), cli.OneLine(step.What)); step.Text != "" {
+			p.Printf("%s\n", cli.Paragraph(step.Text, "  "))
 		}
 	}
 	for _, r := range x.NotShared {
-		p.F("\n%s cannot read this incident, because they appointed themselves. To share it, run: %s\n",
-			cli.Line(r.Name), cli.Words("incident share", cli.Short(x.ID), "--with", cli.Short(r.Person)))
+		p.Printf("\n%s cannot read this incident, because they appointed themselves. To share it, run: %s\n",
+			cli.OneLine(r.Name), cli.ShellLine("incident share", cli.ShortID(x.ID), "--with", cli.ShortID(r.Person)))
 	}
 	switch {
 	case x.ReporterOnly:
-		p.F("\nOnly the people dealing with your report can see its notes and outcome.\n")
+		p.Printf("\nOnly the people dealing with your report can see its notes and outcome.\n")
 	case !x.Stopped.IsZero():
-		p.F("\nPlacements are stopped until a coordinator runs: %s\n", cli.Words("placements resume", cli.Short(x.Stopped)))
+		p.Printf("\nPlacements are stopped until a coordinator runs: %s\n", cli.ShellLine("placements resume", cli.ShortID(x.Stopped)))
 	}
 }
 

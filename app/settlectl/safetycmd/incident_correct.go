@@ -49,7 +49,7 @@ func (c *incidentCorrectCmd) Run(e *cli.Env) error {
 		if err != nil {
 			return err
 		}
-		e.Warn("The report has been copied to " + cli.Short(refiled.ID) + ": " + refiled.Title + ".")
+		e.Warn("The report has been copied to " + cli.ShortID(refiled.ID) + ": " + refiled.Title + ".")
 		if !refiled.Stopped.IsZero() {
 			e.SayStopped(s, refiled.About)
 		}

@@ -55,7 +55,7 @@ type stopOut struct {
 }
 
 func stopRow(s safety.Stop) stopOut {
-	return stopOut{cli.IdText(s.Person), cli.IdText(s.Room), s.Name, cli.Instant(s.Since), s.ByName}
+	return stopOut{cli.IDText(s.Person), cli.IDText(s.Room), s.Name, cli.InstantText(s.Since), s.ByName}
 }
 
 type placementsStopCmd struct {
@@ -65,7 +65,7 @@ type placementsStopCmd struct {
 
 // Run stops them.
 func (c *placementsStopCmd) Run(e *cli.Env) error {
-	return e.With(func(s *sqlite.Store, _ command.Me) error {
+	return e.WithStore(func(s *sqlite.Store, _ command.Me) error {
 		id, err := c.subject(e, s)
 		if err != nil {
 			return err
@@ -83,10 +83,10 @@ func (c *placementsStopCmd) Run(e *cli.Env) error {
 		return e.Answer(struct {
 			stopOut
 			Incident string `json:"incident,omitempty"`
-		}{stopRow(stop), cli.IdText(incident)}, func(p *cli.Paper) {
-			p.F("Placements with %s are stopped until a coordinator resumes them.\n", cli.Line(stop.Name))
+		}{stopRow(stop), cli.IDText(incident)}, func(p *cli.Paper) {
+			p.Printf("Placements with %s are stopped until a coordinator resumes them.\n", cli.OneLine(stop.Name))
 			if !incident.IsZero() {
-				p.F("A safety incident has been opened. To view it, run: %s\n", cli.Words("incident show", cli.Short(incident)))
+				p.Printf("A safety incident has been opened. To view it, run: %s\n", cli.ShellLine("incident show", cli.ShortID(incident)))
 			}
 		})
 	})
@@ -99,7 +99,7 @@ func (c *placementsStopCmd) stop(e *cli.Env, s *sqlite.Store, subject core.ID) (
 		return incident, err
 	}
 	briefing, unbriefed := safety.Read(e.Ctx, s, safety.BriefingFor, safety.Report{Person: subject})
-	brief(e, briefing, true)
+	sayBriefing(e, briefing, true)
 	receipt, err := e.DoTyped(s, "reason for stopping placements", func(why string) command.Command {
 		return safety.StopPlacements{Subject: subject, Why: why}
 	})
@@ -116,7 +116,7 @@ type placementsResumeCmd struct{ subjectArg }
 
 // Run resumes them.
 func (c *placementsResumeCmd) Run(e *cli.Env) error {
-	return e.With(func(s *sqlite.Store, _ command.Me) error {
+	return e.WithStore(func(s *sqlite.Store, _ command.Me) error {
 		id, err := c.subject(e, s)
 		if err != nil {
 			return err
@@ -139,7 +139,7 @@ func (c *placementsResumeCmd) Run(e *cli.Env) error {
 		return e.Answer(struct {
 			stopOut
 			Resumed bool `json:"resumed"`
-		}{stopRow(stop), true}, func(p *cli.Paper) { p.F("Placements with %s have been resumed.\n", cli.Line(stop.Name)) })
+		}{stopRow(stop), true}, func(p *cli.Paper) { p.Printf("Placements with %s have been resumed.\n", cli.OneLine(stop.Name)) })
 	})
 }
 
@@ -147,7 +147,7 @@ type placementsStoppedCmd struct{}
 
 // Run lists the stops. What it prints never depends on a stop about the user.
 func (placementsStoppedCmd) Run(e *cli.Env) error {
-	return e.With(func(s *sqlite.Store, me command.Me) error {
+	return e.WithStore(func(s *sqlite.Store, me command.Me) error {
 		all, err := safety.ReadAll(e.Ctx, s, safety.Stops)
 		if err != nil {
 			return err
@@ -156,18 +156,18 @@ func (placementsStoppedCmd) Run(e *cli.Env) error {
 		if err != nil {
 			return err
 		}
-		e.Warn(cli.Known(attention.Awaited, safety.StopsAwaited))
+		e.Warn(cli.If(attention.Awaited, safety.StopsAwaited))
 		out, rows := []stopOut{}, [][]string{}
 		for _, stop := range all {
 			out = append(out, stopRow(stop))
-			rows = append(rows, []string{cli.Short(stop.Subject()), stop.Name, stop.Since.Date().Short(), stop.ByName})
+			rows = append(rows, []string{cli.ShortID(stop.Subject()), stop.Name, stop.Since.Date().Short(), stop.ByName})
 		}
 		return e.Answer(out, func(p *cli.Paper) {
 			switch {
 			case !me.Roles.Has(core.RoleLead | core.RoleCoordinator):
-				p.F("Only recruitment leads and coordinators can see this list.\n")
+				p.Printf("Only recruitment leads and coordinators can see this list.\n")
 			case len(rows) == 0:
-				p.F("There are no stopped placements to show.\n")
+				p.Printf("There are no stopped placements to show.\n")
 			default:
 				cli.Table(p, "ID|PERSON OR ROOM|SINCE|STOPPED BY", rows)
 			}
@@ -179,7 +179,7 @@ type placementsResumedCmd struct{}
 
 // Run lists the resumptions.
 func (placementsResumedCmd) Run(e *cli.Env) error {
-	return e.With(func(s *sqlite.Store, me command.Me) error {
+	return e.WithStore(func(s *sqlite.Store, me command.Me) error {
 		if !me.Roles.Has(core.RoleCoordinator) {
 			return core.Errorf(core.NotAllowed, "Only a coordinator can see why placements were resumed.")
 		}
@@ -196,14 +196,14 @@ func (placementsResumedCmd) Run(e *cli.Env) error {
 		}
 		out := []resumptionOut{}
 		for _, r := range all {
-			out = append(out, resumptionOut{r.Subject.String(), r.Name, cli.Instant(r.At), r.ByName, r.Note})
+			out = append(out, resumptionOut{r.Subject.String(), r.Name, cli.InstantText(r.At), r.ByName, r.Note})
 		}
 		return e.Answer(out, func(p *cli.Paper) {
 			if len(all) == 0 {
-				p.F("There are no resumed placements to show.\n")
+				p.Printf("There are no resumed placements to show.\n")
 			}
 			for _, r := range all {
-				p.F("%s  %s resumed placements with %s\n%s\n", r.At, cli.Line(r.ByName), cli.Line(r.Name), cli.Paragraph(r.Note, "  "))
+				p.Printf("%s  %s resumed placements with %s\n%s\n", r.At, cli.OneLine(r.ByName), cli.OneLine(r.Name), cli.Paragraph(r.Note, "  "))
 			}
 		})
 	})
@@ -222,7 +222,7 @@ func (c *placementsConfirmCmd) Run(e *cli.Env) error {
 		return e.Answer(struct {
 			Person string `json:"person"`
 		}{id.String()}, func(p *cli.Paper) {
-			p.F("The computer has been confirmed. It will get the records when it next connects.\n")
+			p.Printf("The computer has been confirmed. It will get the records when it next connects.\n")
 		})
 	})
 }
@@ -234,7 +234,7 @@ type placementsRemoveCmd struct {
 
 // Run removes their computers. It asks first at a terminal, and a script only gets the warning.
 func (c *placementsRemoveCmd) Run(e *cli.Env) error {
-	return e.With(func(s *sqlite.Store, _ command.Me) error {
+	return e.WithStore(func(s *sqlite.Store, _ command.Me) error {
 		id, err := c.subject(e, s)
 		if err != nil {
 			return err
@@ -248,7 +248,7 @@ func (c *placementsRemoveCmd) Run(e *cli.Env) error {
 		if err != nil {
 			return err
 		}
-		e.Say("%s", cli.Line(warning))
+		e.Say("%s", cli.OneLine(warning))
 		result := "Nothing has been removed. To continue, leave out --dry-run."
 		if !c.DryRun {
 			if err := c.remove(e, s, remove); err != nil {
@@ -259,7 +259,7 @@ func (c *placementsRemoveCmd) Run(e *cli.Env) error {
 		return e.Answer(struct {
 			stopOut
 			Removed bool `json:"removed"`
-		}{stopRow(stop), !c.DryRun}, func(p *cli.Paper) { p.F("%s\n", result) })
+		}{stopRow(stop), !c.DryRun}, func(p *cli.Paper) { p.Printf("%s\n", result) })
 	})
 }
 
@@ -272,7 +272,7 @@ func (*placementsRemoveCmd) remove(e *cli.Env, s *sqlite.Store, c safety.RemoveC
 	if _, err := e.Do(s, c); err != nil {
 		return err
 	}
-	RemindOfFolder(e, s, computer.RemoveFolderAccessNow)
+	cli.RemindOfFolder(e, s, computer.RemoveFolderAccessNow)
 	return nil
 }
 

@@ -20,7 +20,7 @@ type RetentionCmd struct {
 
 // Run shows or sets it.
 func (c *RetentionCmd) Run(e *cli.Env) error {
-	return e.With(func(s *sqlite.Store, me command.Me) error {
+	return e.WithStore(func(s *sqlite.Store, me command.Me) error {
 		org := cmp.Or(string(c.Org), me.Org)
 		if c.Days != nil {
 			if _, err := e.Do(s, amend.SetRetention{Org: org, Days: *c.Days}); err != nil {
@@ -34,13 +34,13 @@ func (c *RetentionCmd) Run(e *cli.Env) error {
 		i := slices.IndexFunc(rows, func(r members.OrgRow) bool { return r.Code == org })
 		if i < 0 {
 			return core.Errorf(core.NotFound, "%s is not an organisation in this system. "+
-				"To see the list, run settlectl organisations.", cli.Line(org))
+				"To see the list, run settlectl organisations.", cli.OneLine(org))
 		}
 		return e.Answer(struct {
 			Org  string `json:"org"`
 			Days int    `json:"days"`
 		}{org, rows[i].KeptDays}, func(p *cli.Paper) {
-			p.F("%s will keep a new arrival's details for %d days after the last night they need a bed.\n", cli.Line(rows[i].NameText), rows[i].KeptDays)
+			p.Printf("%s will keep a new arrival's details for %d days after the last night they need a bed.\n", cli.OneLine(rows[i].NameText), rows[i].KeptDays)
 		})
 	})
 }

@@ -38,16 +38,16 @@ func (c *aboutRulesCmd) Run(e *cli.Env) error {
 	for i, r := range rules {
 		out[i] = ruleOut{
 			Rule: r.Key, About: r.About, Says: r.String(), Number: r.Number, Unit: r.Unit, Source: r.Source, Confidence: r.Confidence,
-			Checked: r.Checked.Format(time.DateOnly), Stale: rooms.StaleNote(today, r.Key) != "",
+			Checked: r.Checked.Format(time.DateOnly), Stale: rooms.StaleRuleNote(today, r.Key) != "",
 		}
 		if !r.From.IsZero() {
 			out[i].From = r.From.Format(time.DateOnly)
 		}
 	}
 	return e.Answer(out, func(p *cli.Paper) {
-		p.F("Settle follows these rules for England. This is not legal or tax advice.\n")
+		p.Printf("Settle follows these rules for England. This is not legal or tax advice.\n")
 		for _, r := range rules {
-			p.F("\n%s\n  %s\n  %s\n", r.About, r, rooms.RuleSource(today, r.Key))
+			p.Printf("\n%s\n  %s\n  %s\n", r.About, r, rooms.RuleSource(today, r.Key))
 		}
 	})
 }

@@ -28,7 +28,7 @@ type areaShowCmd struct {
 
 // Run shows the area.
 func (c *areaShowCmd) Run(e *cli.Env) error {
-	return e.With(func(s *sqlite.Store, _ command.Me) error { return answerArea(e, s, c.Postcode) })
+	return e.WithStore(func(s *sqlite.Store, _ command.Me) error { return answerArea(e, s, c.Postcode) })
 }
 
 func answerArea(e *cli.Env, s *sqlite.Store, postcode string) error {
@@ -51,7 +51,7 @@ func answerArea(e *cli.Env, s *sqlite.Store, postcode string) error {
 	limit, _, ok := policy.Limit(area)
 	if !ok {
 		return core.Errorf(core.Refused,
-			"%s is in the %s rental area, which has no rent cap yet. A coordinator can add one with settlectl cap set --all-areas.", outcode, cli.Line(area))
+			"%s is in the %s rental area, which has no rent cap yet. A coordinator can add one with settlectl cap set --all-areas.", outcode, cli.OneLine(area))
 	}
 	e.Warn(warning)
 	return e.Answer(struct {
@@ -60,7 +60,7 @@ func answerArea(e *cli.Env, s *sqlite.Store, postcode string) error {
 		CapWeek core.Pence `json:"cap_week_pence"`
 		Check   bool       `json:"check"`
 	}{outcode, area, limit, warning != ""}, func(p *cli.Paper) {
-		p.F("The rental area for %s is %s. The rent cap is %s, not including bills.\n", outcode, cli.Line(area), limit.Week())
+		p.Printf("The rental area for %s is %s. The rent cap is %s, not including bills.\n", outcode, cli.OneLine(area), limit.Week())
 	})
 }
 
@@ -75,7 +75,7 @@ func (c *areaSetCmd) Run(e *cli.Env) error {
 	if c.BuiltIn != (strings.TrimSpace(c.Area) == "") {
 		return cli.UsageError{Err: errors.New("enter either a rental area or --built-in")}
 	}
-	return e.With(func(s *sqlite.Store, _ command.Me) error {
+	return e.WithStore(func(s *sqlite.Store, _ command.Me) error {
 		if _, err := e.Do(s, region.SetArea{Postcode: c.Postcode, Area: c.Area}); err != nil {
 			return err
 		}
@@ -84,7 +84,7 @@ func (c *areaSetCmd) Run(e *cli.Env) error {
 			return answerArea(e, s, c.Postcode)
 		}
 		outcode, _ := assets.Outcode(c.Postcode) // it may have no area now
-		return e.Answer(map[string]string{"outcode": outcode}, func(p *cli.Paper) { p.F("Removed the correction for %s.\n", outcode) })
+		return e.Answer(map[string]string{"outcode": outcode}, func(p *cli.Paper) { p.Printf("Removed the correction for %s.\n", outcode) })
 	})
 }
 
@@ -102,7 +102,7 @@ type mismatchOut struct {
 
 // Run lists the rooms.
 func (c *areaCheckCmd) Run(e *cli.Env) error {
-	return e.With(func(s *sqlite.Store, _ command.Me) error {
+	return e.WithStore(func(s *sqlite.Store, _ command.Me) error {
 		all, err := s.AreaMismatches(e.Ctx)
 		if err != nil {
 			return err
@@ -112,12 +112,12 @@ func (c *areaCheckCmd) Run(e *cli.Env) error {
 		for _, m := range all {
 			for _, r := range m.Rooms {
 				out = append(out, mismatchOut{r.ID, r.Title, r.Outcode, r.Area, m.Expected.Area, r.Week, r.OverCap})
-				cells = append(cells, []string{cli.Short(r.ID), r.Title, r.Outcode, r.Area, m.Expected.Area, r.Week.String(), cli.Known(r.OverCap, "yes")})
+				cells = append(cells, []string{cli.ShortID(r.ID), r.Title, r.Outcode, r.Area, m.Expected.Area, r.Week.String(), cli.If(r.OverCap, "yes")})
 			}
 		}
 		return e.Answer(out, func(p *cli.Paper) {
 			if len(out) == 0 {
-				p.F("There are no rooms to check.\n")
+				p.Printf("There are no rooms to check.\n")
 				return
 			}
 			cli.Table(p, "ROOM|TITLE|POSTCODE|LISTED IN|EXPECTED AREA|RENT|OVER EXPECTED CAP", cells)
@@ -131,7 +131,7 @@ type mismatchArg struct {
 
 // with passes the chosen rooms to f.
 func (a mismatchArg) with(e *cli.Env, f func(*sqlite.Store, []region.Mismatch) error) error {
-	return e.With(func(s *sqlite.Store, _ command.Me) error {
+	return e.WithStore(func(s *sqlite.Store, _ command.Me) error {
 		all, err := s.AreaMismatches(e.Ctx)
 		if err != nil {
 			return err
@@ -170,7 +170,7 @@ func (c *areaConfirmCmd) Run(e *cli.Env) error {
 		if _, err := e.Do(s, confirm); err != nil {
 			return err
 		}
-		return e.Answer(map[string]int{"confirmed": len(confirm.Rooms)}, func(p *cli.Paper) { p.F("Rooms confirmed: %d.\n", len(confirm.Rooms)) })
+		return e.Answer(map[string]int{"confirmed": len(confirm.Rooms)}, func(p *cli.Paper) { p.Printf("Rooms confirmed: %d.\n", len(confirm.Rooms)) })
 	})
 }
 
@@ -184,7 +184,7 @@ func (c *areaMoveCmd) Run(e *cli.Env) error {
 		for _, m := range chosen {
 			total += len(m.Rooms)
 			move := m.Move(func(r region.Room, err error) {
-				refusals = append(refusals, cli.Short(r.ID)+": "+core.Sentence(err))
+				refusals = append(refusals, cli.ShortID(r.ID)+": "+core.Sentence(err))
 			})
 			if _, err := e.Do(s, move); err != nil {
 				return err
@@ -192,7 +192,7 @@ func (c *areaMoveCmd) Run(e *cli.Env) error {
 		}
 		e.Warn(refusals...)
 		moved := total - len(refusals)
-		err := e.Answer(map[string]int{"moved": moved, "refused": len(refusals)}, func(p *cli.Paper) { p.F("Rooms moved: %d of %d.\n", moved, total) })
+		err := e.Answer(map[string]int{"moved": moved, "refused": len(refusals)}, func(p *cli.Paper) { p.Printf("Rooms moved: %d of %d.\n", moved, total) })
 		if err == nil && moved < total {
 			return cli.ErrPartial
 		}
@@ -200,14 +200,14 @@ func (c *areaMoveCmd) Run(e *cli.Env) error {
 	})
 }
 
-type ListingAreaCmd struct {
-	RoomArg
+type listingAreaCmd struct {
+	roomArg
 	Area string     `help:"The rental area. Default: the area for the postcode."`
 	Rent core.Pence `placeholder:"AMOUNT" help:"A new weekly rent, such as £75, if the current rent is over that area's cap."`
 }
 
 // Run changes a room's rental area.
-func (c *ListingAreaCmd) Run(e *cli.Env) error {
+func (c *listingAreaCmd) Run(e *cli.Env) error {
 	return e.WithReference(func(s *sqlite.Store, _ command.Me, ref *assets.Reference) error {
 		id, err := e.Room(s, c.Room)
 		if err != nil {
@@ -225,6 +225,6 @@ func (c *ListingAreaCmd) Run(e *cli.Env) error {
 			return err
 		}
 		e.Warn(warning)
-		return PrintListingState(e, s, id)
+		return printListingState(e, s, id)
 	})
 }

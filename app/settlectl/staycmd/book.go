@@ -4,7 +4,6 @@ import (
 	"errors"
 
 	"settle.example/settle/app/settlectl/cli"
-	"settle.example/settle/app/settlectl/guestcmd"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
@@ -66,8 +65,8 @@ func (b *bookingArg) act(e *cli.Env, command func(s *sqlite.Store, id core.ID) (
 }
 
 // simply is act for a command that needs nothing but the booking.
-func (b *bookingArg) simply(e *cli.Env, theCommand func(id core.ID) command.Command) error {
-	return b.act(e, func(_ *sqlite.Store, id core.ID) (command.Command, error) { return theCommand(id), nil })
+func (b *bookingArg) simply(e *cli.Env, commandFor func(id core.ID) command.Command) error {
+	return b.act(e, func(_ *sqlite.Store, id core.ID) (command.Command, error) { return commandFor(id), nil })
 }
 
 // printBookingState prints a booking's current state.
@@ -84,7 +83,7 @@ func printBooking(e *cli.Env, d *bookings.BookingDetail, mailto string) error {
 	e.WarnOnce(d.Clearance.Warning(), d.Tenancy, d.UnreadableAddress, d.Fold.NotReopened(core.InstantOf(e.Time())))
 	waits := d.Fold.PendingDates().Dates.Nights() > 0
 	if waits {
-		guestcmd.SayCover(e, d.Turn.Cover)
+		cli.SayCover(e, d.Turn.Cover)
 	}
 	return e.Answer(struct {
 		Booking  string   `json:"booking"`
@@ -93,15 +92,15 @@ func printBooking(e *cli.Env, d *bookings.BookingDetail, mailto string) error {
 		Cautions []string `json:"cautions,omitempty"`
 		cli.ClearanceOut
 	}{d.Booking.String(), d.State.String(), mailto, d.Cautions, cli.ClearanceOf(d.Clearance)}, func(p *cli.Paper) {
-		p.F("%s  %s: %s, from %s\n", cli.Short(d.Booking), d.Words(), cli.Line(d.RoomTitle), d.WholeStay())
+		p.Printf("%s  %s: %s, from %s\n", cli.ShortID(d.Booking), d.Words(), cli.OneLine(d.RoomTitle), d.WholeStay())
 		if n := len(d.Steps); n > 0 && d.State != core.StateDraft {
-			p.F("%s %s.\n", cli.Line(d.Steps[n-1].Who), core.StepWords(d.Steps[n-1].What))
+			p.Printf("%s %s.\n", cli.OneLine(d.Steps[n-1].Who), core.StepWords(d.Steps[n-1].What))
 		}
 		if waits {
-			p.F("These dates are not booked until the computer that manages the calendar has checked them.\n")
+			p.Printf("These dates are not booked until the computer that manages the calendar has checked them.\n")
 		}
 		if mailto != "" {
-			p.F("If the host rarely opens Settle, email them with this link:\n%s\n", mailto)
+			p.Printf("If the host rarely opens Settle, email them with this link:\n%s\n", mailto)
 		}
 	})
 }
@@ -125,7 +124,7 @@ type bookAcceptCmd struct {
 // Run accepts it.
 func (c *bookAcceptCmd) Run(e *cli.Env) error {
 	if c.Confirm {
-		return e.With(func(s *sqlite.Store, _ command.Me) error { return c.book(e, s) })
+		return e.WithStore(func(s *sqlite.Store, _ command.Me) error { return c.book(e, s) })
 	}
 	if c.Told {
 		return cli.UsageError{Err: errors.New("use --told with --confirm")}
@@ -254,7 +253,7 @@ func expectedNight(e *cli.Env, s *sqlite.Store, id core.ID) (core.Date, error) {
 	if err != nil {
 		return 0, err
 	}
-	days, tonight := bookings.Days(&b.Fold), guests.NightOf(core.InstantOf(e.Time()))
+	days, tonight := bookings.StayDaysOf(&b.Fold), guests.NightOf(core.InstantOf(e.Time()))
 	first := days.Paid.From
 	isDue := tonight == days.MovesIn || tonight == first && tonight+1 == days.MovesIn
 	if isDue && tonight < days.Booked.To {
@@ -372,4 +371,25 @@ func (c *bookMessageCmd) Run(e *cli.Env) error {
 		}
 		return bookings.WriteLetter{About: id, Text: c.Text}, err
 	})
+}
+
+// answerAsHost is [bookingArg.simply] for accepting or declining a request.
+func (b *bookingArg) answerAsHost(e *cli.Env, commandFor func(core.ID) command.Command) error {
+	return b.act(e, func(s *sqlite.Store, id core.ID) (command.Command, error) {
+		return commandFor(id), prepareToAnswer(e, s, id)
+	})
+}
+
+// prepareToAnswer leaves it to the answer to say what is wrong with the booking.
+func prepareToAnswer(e *cli.Env, s *sqlite.Store, id core.ID) error {
+	if booking, room, err := bookingWithRoom(e, s, id); err == nil && booking.State == core.StateRequested {
+		if err := takeOverRoom(e, s, room); err != nil {
+			return err
+		}
+		if booking, _, err = bookingWithRoom(e, s, id); err == nil && booking.AwaitsGuest {
+			e.Say("The guest’s needs and any note from their lead have not reached this computer. " +
+				"Read the booking after the lead’s computer has connected, or phone the lead.")
+		}
+	}
+	return nil
 }

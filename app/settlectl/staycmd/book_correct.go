@@ -34,7 +34,7 @@ func (c *bookCorrectCmd) Run(e *cli.Env) error {
 		if err != nil {
 			return err
 		}
-		pay, err := payment.Read(e.Ctx, s, &d)
+		pay, err := payment.ReadStay(e.Ctx, s, &d)
 		if err != nil {
 			return err
 		}
@@ -42,13 +42,13 @@ func (c *bookCorrectCmd) Run(e *cli.Env) error {
 		if err != nil {
 			return err
 		}
-		preview, err := phonecall.Load(e.Ctx, s, command, pay)
+		preview, err := phonecall.PreviewCorrection(e.Ctx, s, command, pay)
 		if err != nil {
 			return err
 		}
 		if c.DryRun {
 			e.WarnOnce(preview.Cautions...)
-		} else if d, err = correct(e, s, command); err != nil {
+		} else if d, err = saveCorrection(e, s, command); err != nil {
 			return err
 		}
 		return c.print(e, &d, preview)
@@ -74,8 +74,8 @@ func (c *bookCorrectCmd) command(id core.ID, pay payment.Stay) (command bookings
 	return command, err
 }
 
-// correct saves a correction, and returns the booking or the one that has taken its place.
-func correct(e *cli.Env, s *sqlite.Store, c bookings.CorrectBooking) (bookings.BookingDetail, error) {
+// saveCorrection saves a correction, and returns the booking or the one that has taken its place.
+func saveCorrection(e *cli.Env, s *sqlite.Store, c bookings.CorrectBooking) (bookings.BookingDetail, error) {
 	if _, err := e.Do(s, c); err != nil {
 		return bookings.BookingDetail{}, err
 	}
@@ -90,29 +90,29 @@ func correct(e *cli.Env, s *sqlite.Store, c bookings.CorrectBooking) (bookings.B
 	return d, err
 }
 
-func (c *bookCorrectCmd) print(e *cli.Env, d *bookings.BookingDetail, preview phonecall.Preview) error {
+func (c *bookCorrectCmd) print(e *cli.Env, d *bookings.BookingDetail, preview phonecall.CorrectionPreview) error {
 	saved := preview.Changes && !c.DryRun
 	return e.Answer(struct {
-		Booking string           `json:"booking"`
-		State   string           `json:"state"`
-		Saved   bool             `json:"saved"`
-		Waits   bool             `json:"awaits_answer"`
-		Before  phonecall.Totals `json:"before"`
-		After   phonecall.Totals `json:"after"`
+		Booking string                  `json:"booking"`
+		State   string                  `json:"state"`
+		Saved   bool                    `json:"saved"`
+		Waits   bool                    `json:"awaits_answer"`
+		Before  phonecall.BookingTotals `json:"before"`
+		After   phonecall.BookingTotals `json:"after"`
 	}{d.Booking.String(), d.State.String(), saved, preview.Waits, preview.Before, preview.After}, func(p *cli.Paper) {
-		p.F("%s  %s: %s\n", cli.Short(d.Booking), d.Words(), cli.Line(d.RoomTitle))
+		p.Printf("%s  %s: %s\n", cli.ShortID(d.Booking), d.Words(), cli.OneLine(d.RoomTitle))
 		for _, row := range preview.Rows() {
 			if row.Before == row.After {
-				p.F("%s: %s\n", row.Label, row.After)
+				p.Printf("%s: %s\n", row.Label, row.After)
 			} else {
-				p.F("%s: %s (before: %s)\n", row.Label, row.After, row.Before)
+				p.Printf("%s: %s (before: %s)\n", row.Label, row.After, row.Before)
 			}
 		}
 		for _, note := range preview.Notes {
-			p.F("%s\n", note)
+			p.Printf("%s\n", note)
 		}
 		if !saved {
-			p.F("Nothing has been changed.\n")
+			p.Printf("Nothing has been changed.\n")
 		}
 	})
 }
@@ -132,6 +132,6 @@ func sayPastRent(e *cli.Env, s *sqlite.Store, request bookings.RequestBooking) e
 		return err
 	}
 	e.Say("The rent from %s is %s (%s in total). If that is wrong, run: settlectl book correct %s --rent AMOUNT",
-		d.WholeStay(), d.Week.Week(), d.Total, cli.Short(stay))
+		d.WholeStay(), d.Week.Week(), d.Total, cli.ShortID(stay))
 	return nil
 }

@@ -36,18 +36,18 @@ func (c *bookEraseMessageCmd) Run(e *cli.Env) error {
 		letters = slices.DeleteFunc(letters, func(l bookings.Letter) bool { return !l.Mine })
 		out := []ownMessageOut{}
 		for _, l := range letters {
-			out = append(out, ownMessageOut{messageID(l).String(), letterOut{cli.Instant(l.At), l.From, l.Text}})
+			out = append(out, ownMessageOut{messageID(l).String(), letterOut{cli.InstantText(l.At), l.From, l.Text}})
 		}
 		return e.Answer(out, func(p *cli.Paper) {
 			switch {
 			case c.Message != "":
-				p.F("Your message has been erased. Other computers erase it when they next share changes. Someone may already have read it.\n")
+				p.Printf("Your message has been erased. Other computers erase it when they next share changes. Someone may already have read it.\n")
 			case len(letters) == 0:
-				p.F("You have no messages on this booking.\n")
+				p.Printf("You have no messages on this booking.\n")
 			default:
-				p.F("To erase one of these messages, run this command again with its ID.\n")
+				p.Printf("To erase one of these messages, run this command again with its ID.\n")
 				for _, l := range letters {
-					p.F("%s  %s  %s\n", cli.Short(messageID(l)), l.At, cli.Line(l.Text))
+					p.Printf("%s  %s  %s\n", cli.ShortID(messageID(l)), l.At, cli.OneLine(l.Text))
 				}
 			}
 		})
@@ -57,7 +57,7 @@ func (c *bookEraseMessageCmd) Run(e *cli.Env) error {
 // erase returns the letters that are left.
 func (c *bookEraseMessageCmd) erase(e *cli.Env, s *sqlite.Store, letters []bookings.Letter) ([]bookings.Letter, error) {
 	id, err := cli.Pick("a message", c.Message, func(offset int) ([]core.ID, error) {
-		return cli.Ids(letters[min(offset, len(letters)):], nil, messageID)
+		return cli.IDs(letters[min(offset, len(letters)):], nil, messageID)
 	})
 	if err != nil {
 		return nil, err

@@ -60,21 +60,21 @@ func (b *bookingArg) check(e *cli.Env, command func(core.ID) command.Command) er
 		if _, err := e.Do(s, command(id)); err != nil {
 			return err
 		}
-		d, r, err := stay(e, s, id)
+		d, r, err := bookingWithRoom(e, s, id)
 		if err != nil {
 			return err
 		}
 		law := lawOf(e, d, r)
 		e.Say("%s", law.RightToRent)
 		for _, adult := range law.Adults {
-			e.Say("%s", cli.Line(adult.Note))
+			e.Say("%s", cli.OneLine(adult.Note))
 		}
 		return printBookingState(e, s, id, "")
 	})
 }
 
-// stay reads a booking with its room.
-func stay(e *cli.Env, s *sqlite.Store, id core.ID) (*bookings.BookingDetail, *rooms.RoomDetail, error) {
+// bookingWithRoom reads a booking with its room.
+func bookingWithRoom(e *cli.Env, s *sqlite.Store, id core.ID) (*bookings.BookingDetail, *rooms.RoomDetail, error) {
 	d, err := s.BookingDetail(e.Ctx, id)
 	if err != nil {
 		return nil, nil, err
@@ -104,13 +104,13 @@ type adultOut struct {
 func lawOf(e *cli.Env, d *bookings.BookingDetail, r *rooms.RoomDetail) lawOut {
 	now := core.InstantOf(e.Time())
 	today := now.Date()
-	e.Warn(rooms.StaleNote(today))
-	occupier, notice := rooms.Tenure(&r.Room, today)
+	e.Warn(rooms.StaleRuleNote(today))
+	occupier, notice := rooms.TenureNotes(&r.Room, today)
 	out := lawOut{occupier.Title + ". " + occupier.Text, notice.Text, rooms.MoneyNote(&r.Room, d.Week, today).Text, bookings.RightToRentNote(&r.Room, &d.Fold, now), []adultOut{}}
 	if !d.RTRNeeded {
 		return out
 	}
-	if !bookings.RoomRightToRent(&r.Room, &d.Fold, now).Seen {
+	if !bookings.RightToRentOf(&r.Room, &d.Fold, now).Seen {
 		out.RightToRent += " " + rooms.RuleText(today, "right_to_rent_who", "right_to_rent_copy")
 	}
 	notes := bookings.AdultNotes(&d.Fold, d.Names, today)
@@ -121,9 +121,9 @@ func lawOf(e *cli.Env, d *bookings.BookingDetail, r *rooms.RoomDetail) lawOut {
 }
 
 func (l lawOut) show(p *cli.Paper) {
-	p.F("\n%s\n%s\n%s\n\n%s\n", l.Occupier, l.Notice, l.Money, l.RightToRent)
+	p.Printf("\n%s\n%s\n%s\n\n%s\n", l.Occupier, l.Notice, l.Money, l.RightToRent)
 	for _, adult := range l.Adults {
-		p.F("%d. %s\n", adult.Adult, cli.Line(adult.Note))
+		p.Printf("%d. %s\n", adult.Adult, cli.OneLine(adult.Note))
 	}
 }
 
@@ -139,39 +139,39 @@ func (c *bookAgreementCmd) Run(e *cli.Env) error {
 	if write == nil {
 		return cli.UsageError{Err: errors.New("the file name for --out must end in .pdf or .html")}
 	}
-	return e.With(func(s *sqlite.Store, me command.Me) error {
+	return e.WithStore(func(s *sqlite.Store, me command.Me) error {
 		id, err := e.Booking(s, c.Booking)
 		if err != nil {
 			return err
 		}
-		d, r, err := stay(e, s, id)
+		d, r, err := bookingWithRoom(e, s, id)
 		if err != nil {
 			return err
 		}
 		if !r.TakesLodgers() {
-			occupier, _ := rooms.Tenure(&r.Room, core.DateOf(e.Time()))
+			occupier, _ := rooms.TenureNotes(&r.Room, core.DateOf(e.Time()))
 			return core.Errorf(core.Refused, "A lodger agreement is not suitable for this room. %s", occupier.Text)
 		}
-		pay, err := payment.Read(e.Ctx, s, d)
+		pay, err := payment.ReadStay(e.Ctx, s, d)
 		if err != nil {
 			return err
 		}
-		agreement := report.AgreementWith(d, r, pay.ForAgreement(), me.System, e.Time()).MadeBy(me)
+		agreement := report.Agreement(d, r, pay.ForAgreement(), me.System, e.Time()).MadeBy(me)
 		if warning := report.PDFWarning(agreement); warning != "" && report.FormatOf(c.Out) == "pdf" {
-			e.Say("%s", cli.Line(warning))
+			e.Say("%s", cli.OneLine(warning))
 		}
 		notices, err := s.Notices(e.Ctx, id)
 		if err != nil {
 			return err
 		}
 		if len(notices) > 0 && notices[0].LeftEarly {
-			e.Say("%s", notice.CheckSafe)
+			e.Say("%s", notice.CheckSafeToTell)
 		}
 		export := accesslog.OfAgreement(&d.Fold.Facts)
 		if err := e.ExportFile(export, c.Out, func(w io.Writer) error { return write(w, agreement) }); err != nil {
 			return err
 		}
-		e.Say("The agreement has been saved as %s. It is not encrypted, so only give it to the host and the guest.", cli.Line(c.Out))
+		e.Say("The agreement has been saved as %s. It is not encrypted, so only give it to the host and the guest.", cli.OneLine(c.Out))
 		return printBookingState(e, s, id, "")
 	})
 }

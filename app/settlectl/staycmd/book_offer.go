@@ -48,9 +48,9 @@ func (c *bookOfferCmd) Run(e *cli.Env) error {
 			Booking string `json:"booking"`
 			File    string `json:"file"`
 		}{id.String(), c.Out}, func(p *cli.Paper) {
-			p.F("The page has been saved as %s. Check that the photos, description and house rules do not reveal the address. "+
-				"Only send the page to the guest.\n", cli.Line(c.Out))
-			p.F("To record their answer, run %s with --agreed or --another-room.\n", cli.Words("book choice", cli.Short(id)))
+			p.Printf("The page has been saved as %s. Check that the photos, description and house rules do not reveal the address. "+
+				"Only send the page to the guest.\n", cli.OneLine(c.Out))
+			p.Printf("To record their answer, run %s with --agreed or --another-room.\n", cli.ShellLine("book choice", cli.ShortID(id)))
 		})
 	})
 }

@@ -44,7 +44,7 @@ func (c *bookRequestCmd) Run(e *cli.Env) error {
 	if c.LivesThere && (!isPast || c.Instead != "") {
 		return cli.UsageError{Err: errors.New("--lives-there needs a first night in the past, and cannot be used with --draft or --instead")}
 	}
-	return e.With(func(s *sqlite.Store, me command.Me) error {
+	return e.WithStore(func(s *sqlite.Store, me command.Me) error {
 		room, err := e.Room(s, c.Room)
 		if err != nil {
 			return err
@@ -115,7 +115,7 @@ func (c *bookRequestCmd) tellHost(e *cli.Env, s *sqlite.Store, request bookings.
 		return nil, err
 	}
 	if !c.Told {
-		e.Say("%s\n%s\nOnce you have told the host, run settlectl book request again with --told.", notice.CheckSafe, first.Say)
+		e.Say("%s\n%s\nOnce you have told the host, run settlectl book request again with --told.", notice.CheckSafeToTell, first.Say)
 		return nil, nil
 	}
 	e.Say("%s", first.Say)
@@ -128,7 +128,7 @@ func printOwnBooking(e *cli.Env, s *sqlite.Store, id core.ID) error {
 		return err
 	}
 	if d.State == core.StateRequested {
-		e.Say("This room is not booked yet. %s", phonecall.Waits)
+		e.Say("This room is not booked yet. %s", phonecall.OwnRoomWaits)
 	}
 	e.Warned = append(e.Warned, d.Cautions...) // they were said before booking, in other words
 	return printBooking(e, &d, "")

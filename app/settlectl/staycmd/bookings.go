@@ -7,8 +7,6 @@ import (
 	"strings"
 
 	"settle.example/settle/app/settlectl/cli"
-	"settle.example/settle/app/settlectl/guestcmd"
-	"settle.example/settle/app/settlectl/safetycmd"
 	"settle.example/settle/assets"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/bookings"
@@ -38,7 +36,7 @@ type BookingsCmd struct {
 
 // Run lists them.
 func (c *BookingsCmd) Run(e *cli.Env) error {
-	return e.With(func(s *sqlite.Store, _ command.Me) error {
+	return e.WithStore(func(s *sqlite.Store, _ command.Me) error {
 		f := bookings.BookingFilter{States: c.State, Mine: c.Mine, GuestOrg: string(c.Org), From: c.From, To: c.To, Sort: c.Sort, Desc: c.Desc}
 		var err error
 		if c.Room != "" {
@@ -51,7 +49,7 @@ func (c *BookingsCmd) Run(e *cli.Env) error {
 				return err
 			}
 		}
-		rows, err := cli.Pages(c.Limit, c.Offset, func(limit, offset int) ([]bookings.BookingRow, error) {
+		rows, err := cli.ReadPages(c.Limit, c.Offset, func(limit, offset int) ([]bookings.BookingRow, error) {
 			f.Limit, f.Offset = limit, offset
 			return s.Bookings(e.Ctx, f)
 		})
@@ -65,11 +63,11 @@ func (c *BookingsCmd) Run(e *cli.Env) error {
 		if err := c.SaveBookings(e, shown); err != nil {
 			return err
 		}
-		out := make([]guestcmd.BookingOut, len(rows))
+		out := make([]cli.BookingOut, len(rows))
 		for i := range rows {
-			out[i] = guestcmd.BookingRow(&rows[i])
+			out[i] = cli.BookingOutOf(&rows[i])
 		}
-		return e.Answer(out, func(p *cli.Paper) { guestcmd.ShowBookings(p, shown) })
+		return e.Answer(out, func(p *cli.Paper) { cli.ShowBookings(p, shown) })
 	})
 }
 
@@ -97,34 +95,34 @@ type BookingCmd struct {
 // bookingDetailOut is a booking's page.
 type bookingDetailOut struct {
 	cli.WarningsOut
-	guestcmd.BookingOut
+	cli.BookingOut
 	cli.ClearanceOut
-	Total      core.Pence            `json:"total_pence"`
-	Slept      int                   `json:"nights_slept"`
-	SleptRent  core.Pence            `json:"slept_pence"`
-	Names      []string              `json:"names"`
-	GuestsLeft []string              `json:"guests_left,omitempty"`
-	Lead       string                `json:"lead,omitempty"`
-	Note       string                `json:"note,omitempty"`
-	Address    string                `json:"address,omitempty"`
-	Phone      string                `json:"phone,omitempty"`
-	DoorNotes  string                `json:"door_notes,omitempty"`
-	Occupier   string                `json:"shared_space"`
-	RTRFrom    string                `json:"right_to_rent_from,omitempty"`
-	RTRNeeded  bool                  `json:"right_to_rent_due"`
-	RentFrom   string                `json:"rent_from"`
-	MovesIn    string                `json:"moves_in,omitempty"`
-	Expected   core.Pence            `json:"expected_pence"` // Total, from that night until any departure
-	Law        lawOut                `json:"law"`
-	Actions    []string              `json:"actions"`
-	Keeper     string                `json:"keeper,omitempty"`
-	KeptHere   bool                  `json:"kept_here"`
-	Waiting    string                `json:"waiting,omitempty"` // for whom, in a sentence
-	Awaited    string                `json:"waiting_for_details,omitempty"`
-	Steps      []safetycmd.StepOut   `json:"steps"`
-	History    []guestcmd.HistoryOut `json:"history"`
-	Messages   []letterOut           `json:"messages"`
-	guestcmd.PlanOut
+	Total      core.Pence       `json:"total_pence"`
+	Slept      int              `json:"nights_slept"`
+	SleptRent  core.Pence       `json:"slept_pence"`
+	Names      []string         `json:"names"`
+	GuestsLeft []string         `json:"guests_left,omitempty"`
+	Lead       string           `json:"lead,omitempty"`
+	Note       string           `json:"note,omitempty"`
+	Address    string           `json:"address,omitempty"`
+	Phone      string           `json:"phone,omitempty"`
+	DoorNotes  string           `json:"door_notes,omitempty"`
+	Occupier   string           `json:"shared_space"`
+	RTRFrom    string           `json:"right_to_rent_from,omitempty"`
+	RTRNeeded  bool             `json:"right_to_rent_due"`
+	RentFrom   string           `json:"rent_from"`
+	MovesIn    string           `json:"moves_in,omitempty"`
+	Expected   core.Pence       `json:"expected_pence"` // Total, from that night until any departure
+	Law        lawOut           `json:"law"`
+	Actions    []string         `json:"actions"`
+	Keeper     string           `json:"keeper,omitempty"`
+	KeptHere   bool             `json:"kept_here"`
+	Waiting    string           `json:"waiting,omitempty"` // for whom, in a sentence
+	Awaited    string           `json:"waiting_for_details,omitempty"`
+	Steps      []cli.StepOut    `json:"steps"`
+	History    []cli.HistoryOut `json:"history"`
+	Messages   []letterOut      `json:"messages"`
+	planOut
 }
 
 // letterOut is a message.
@@ -141,7 +139,7 @@ func (c *BookingCmd) Run(e *cli.Env) error {
 		if err != nil {
 			return err
 		}
-		d, room, err := stay(e, s, id)
+		d, room, err := bookingWithRoom(e, s, id)
 		if err != nil {
 			return err
 		}
@@ -158,42 +156,42 @@ func (c *BookingCmd) Run(e *cli.Env) error {
 			return err
 		}
 		out := bookingDetailOut{
-			BookingOut: guestcmd.BookingRow(&d.BookingRow), Total: d.Total, Names: cli.List(d.GuestNames()), GuestsLeft: d.GuestsLeft(),
+			BookingOut: cli.BookingOutOf(&d.BookingRow), Total: d.Total, Names: cli.OrEmpty(d.GuestNames()), GuestsLeft: d.GuestsLeft(),
 			Lead: d.LeadName, Note: d.Note, Address: d.Address, Phone: d.Phone,
 			DoorNotes: d.DoorNotes, Occupier: d.Occupier.String(), RTRFrom: d.RTRFrom.String(), RTRNeeded: d.RTRNeeded, Actions: []string{},
-			Keeper: d.KeeperName, KeptHere: d.KeptHere, Waiting: d.Turn.Sentence(core.InstantOf(e.Time())), Steps: []safetycmd.StepOut{}, Messages: []letterOut{},
-			History: guestcmd.HistoryOf(changes),
+			Keeper: d.KeeperName, KeptHere: d.KeptHere, Waiting: d.Turn.Sentence(core.InstantOf(e.Time())), Steps: []cli.StepOut{}, Messages: []letterOut{},
+			History: cli.HistoryOf(changes),
 		}
 		if out.WarningsOut, err = e.WarningsAbout(s, caution.OfBooking(d)); err != nil {
 			return err
 		}
-		days := bookings.Days(&d.Fold)
-		out.RentFrom, out.MovesIn = days.Paid.From.String(), cli.Known(!days.OnlyRent, days.MovesIn.String())
-		_, out.Expected = bookings.Expected(&d.Fold)
+		days := bookings.StayDaysOf(&d.Fold)
+		out.RentFrom, out.MovesIn = days.Paid.From.String(), cli.If(!days.OnlyRent, days.MovesIn.String())
+		_, out.Expected = nights.Expected(&d.Fold)
 		out.Slept, out.SleptRent = nights.SleptBy(&d.Fold, core.DateOf(e.Time()))
-		slept := cli.Known(out.SleptRent > 0, plural.Count(out.Slept, "night", "nights")+", "+out.SleptRent.String())
+		slept := cli.If(out.SleptRent > 0, plural.Count(out.Slept, "night", "nights")+", "+out.SleptRent.String())
 		out.ClearanceOut, out.Awaited = cli.ClearanceOf(d.Clearance), awaitedIn(d)
-		out.Law, out.PlanOut = lawOf(e, d, room), guestcmd.PlanOutOf(&plan)
+		out.Law, out.planOut = lawOf(e, d, room), planOutOf(&plan)
 		for _, a := range d.Actions {
 			out.Actions = append(out.Actions, string(a))
 		}
 		for _, step := range d.Steps {
-			out.Steps = append(out.Steps, safetycmd.StepOut{At: cli.Instant(step.At), Who: step.Who, What: step.What})
+			out.Steps = append(out.Steps, cli.StepOut{At: cli.InstantText(step.At), Who: step.Who, What: step.What})
 		}
 		for _, l := range letters {
-			out.Messages = append(out.Messages, letterOut{cli.Instant(l.At), l.From, l.Text})
+			out.Messages = append(out.Messages, letterOut{cli.InstantText(l.At), l.From, l.Text})
 		}
 		err = e.Answer(out, func(p *cli.Paper) {
 			out.ShowWarnings(p)
 			showBooking(p, ref, d, out.Waiting, slept)
 			cli.ShowWays(p, []command.Way{d.Turn.Cover})
-			guestcmd.ShowPlan(p, &plan)
-			guestcmd.ShowHistory(p, changes)
+			showPlan(p, &plan)
+			cli.ShowHistory(p, changes)
 			showLetters(p, letters)
 			out.Law.show(p)
 		})
 		if err == nil && len(letters) > 0 {
-			guestcmd.ReadMessages(e, s, id)
+			markMessagesRead(e, s, id)
 		}
 		return err
 	})
@@ -208,15 +206,15 @@ func showBooking(p *cli.Paper, ref *assets.Reference, d *bookings.BookingDetail,
 	for _, g := range d.MovedGuests {
 		moved = append(moved, ref.OrganisationName(g.Org))
 	}
-	days := bookings.Days(&d.Fold)
+	days := bookings.StayDaysOf(&d.Fold)
 	arrived, on := days.Arrival("Arrived")
-	_, total := bookings.Expected(&d.Fold)
+	_, total := nights.Expected(&d.Fold)
 	nights := "Nights"
 	if days.Paid.To != d.Dates.To {
 		nights = "Nights booked"
 	}
-	rentFrom := cli.Known(days.Paid.From != cmp.Or(on, d.WholeStay().From), days.Paid.From.Short())
-	cli.Lines(p, "Booking", d.Booking.String(), "Status", d.Status(), "Warning", d.Clearance.Warning(),
+	rentFrom := cli.If(days.Paid.From != cmp.Or(on, d.WholeStay().From), days.Paid.From.Short())
+	cli.Pairs(p, "Booking", d.Booking.String(), "Status", d.Status(), "Warning", d.Clearance.Warning(),
 		"Problem", d.Problem(), "Deadline", deadline, "Next step", waiting, "Waiting", awaitedIn(d),
 		"Room", rooms.RoomWithOutcode(d.RoomTitle, d.Outcode),
 		"Guest", strings.Join(d.GuestNames(), ", "), "No longer a guest", strings.Join(d.GuestsLeft(), " "),
@@ -230,15 +228,24 @@ func showBooking(p *cli.Paper, ref *assets.Reference, d *bookings.BookingDetail,
 
 func showLetters(p *cli.Paper, letters []bookings.Letter) {
 	for _, l := range letters {
-		p.F("%s  %s wrote: %s\n", l.At, cli.Line(l.From), cli.Line(l.Text))
+		p.Printf("%s  %s wrote: %s\n", l.At, cli.OneLine(l.From), cli.OneLine(l.Text))
 	}
 }
 
 // awaitedIn says what this computer has not received, or cannot read.
 func awaitedIn(d *bookings.BookingDetail) string {
 	said := []string{
-		cli.Known(d.AwaitsGuest, command.WaitingForGuest), cli.Known(d.AwaitsAddress, command.WaitingForHome),
+		cli.If(d.AwaitsGuest, command.WaitingForGuest), cli.If(d.AwaitsAddress, command.WaitingForHome),
 		d.UnreadableMessages, d.UnreadableAddress,
 	}
 	return strings.Join(strings.Fields(strings.Join(said, " ")), " ")
+}
+
+// markMessagesRead records that a booking's messages have been printed. If that fails, they just stay unread.
+func markMessagesRead(e *cli.Env, s *sqlite.Store, booking core.ID) {
+	if c, err := s.Conversation(e.Ctx, booking); err == nil && c.Unread > 0 {
+		if _, err := s.Do(e.Ctx, bookings.ReadMessages{Booking: booking}); err != nil {
+			e.Say("The messages could not be marked as read. %s", core.Sentence(err))
+		}
+	}
 }

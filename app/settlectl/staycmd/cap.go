@@ -2,9 +2,10 @@ package staycmd
 
 import (
 	"cmp"
+	"maps"
+	"slices"
 
 	"settle.example/settle/app/settlectl/cli"
-	"settle.example/settle/app/settlectl/guestcmd"
 	"settle.example/settle/assets"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
@@ -50,7 +51,7 @@ type capAreaOut struct {
 
 // Run shows it.
 func (c *capShowCmd) Run(e *cli.Env) error {
-	return e.With(func(s *sqlite.Store, _ command.Me) error {
+	return e.WithStore(func(s *sqlite.Store, _ command.Me) error {
 		policy, err := capInForce(e, s)
 		if err != nil {
 			return err
@@ -61,13 +62,13 @@ func (c *capShowCmd) Run(e *cli.Env) error {
 				return
 			}
 			today := core.DateOf(e.Time())
-			p.F("The cap is %d%% of the average rent. It has applied since %s.\n%s %s\n%s\n\n", policy.Percent, policy.From.Long(), cli.Line(policy.Source),
-				cmp.Or(rentcap.CautionFor(&policy.Cap), rooms.Age(&policy.Cap, today)), rooms.Note(policy.Services, today))
+			p.Printf("The cap is %d%% of the average rent. It has applied since %s.\n%s %s\n%s\n\n", policy.Percent, policy.From.Long(), cli.OneLine(policy.Source),
+				cmp.Or(rentcap.CautionFor(&policy.Cap), rooms.AveragesAge(&policy.Cap, today)), rooms.ServicesNote(policy.Services, today))
 			if policy.HomesOnly {
-				p.F("%s\n\n", rentcap.HomesOnlyNote)
+				p.Printf("%s\n\n", rentcap.HomesOnlyNote)
 			}
 			var cells [][]string
-			areas, _ := ref.AreasLocalFirst(guestcmd.SortedKeys(policy.Areas))
+			areas, _ := ref.AreasLocalFirst(sortedKeys(policy.Areas))
 			for _, area := range areas {
 				a := capAreaOf(policy, area)
 				cells = append(cells, []string{
@@ -95,7 +96,7 @@ func capInForce(e *cli.Env, s *sqlite.Store) (*rooms.CapPolicy, error) {
 func capOutOf(c *rooms.CapPolicy) capOut {
 	out := capOut{Percent: c.Percent, From: c.From.String(), Source: c.Source, Over: c.Over, HomesOnly: c.HomesOnly, Areas: []capAreaOut{}}
 	out.Bills, out.Breakfast, out.Meals = c.Services.Bills, c.Services.Breakfast, c.Services.Meals
-	for _, area := range guestcmd.SortedKeys(c.Areas) {
+	for _, area := range sortedKeys(c.Areas) {
 		out.Areas = append(out.Areas, capAreaOf(c, area))
 	}
 	return out
@@ -104,7 +105,7 @@ func capOutOf(c *rooms.CapPolicy) capOut {
 func capAreaOf(c *rooms.CapPolicy, area string) capAreaOut {
 	limit, a, _ := c.Limit(area)
 	withBills, _ := c.LimitWith(area, core.IncludesBills)
-	return capAreaOut{area, limit, a.Average, a.Base, a.Percentile, a.Sample, a.Effective.String(), rooms.Origin(a), withBills}
+	return capAreaOut{area, limit, a.Average, a.Base, a.Percentile, a.Sample, a.Effective.String(), rooms.AverageOrigin(a), withBills}
 }
 
 func capText(limit string, notCapped bool) string {
@@ -113,3 +114,6 @@ func capText(limit string, notCapped bool) string {
 	}
 	return limit
 }
+
+// sortedKeys returns the keys of a map in order.
+func sortedKeys[V any](m map[string]V) []string { return slices.Sorted(maps.Keys(m)) }

@@ -7,7 +7,6 @@ import (
 	"reflect"
 
 	"settle.example/settle/app/settlectl/cli"
-	"settle.example/settle/app/settlectl/guestcmd"
 	"settle.example/settle/assets"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
@@ -51,10 +50,10 @@ func (c *capSetCmd) change(today core.Date) (change rentcap.Change, err error) {
 		}
 	}
 	for i, given := range []map[string]string{c.Average, c.NewArea} {
-		for _, area := range guestcmd.SortedKeys(given) {
+		for _, area := range sortedKeys(given) {
 			week, err := cli.ParsePence(given[area])
 			if err != nil {
-				return change, cli.UsageError{Err: fmt.Errorf("%s: %w", cli.Line(cli.Clip(area)), err)}
+				return change, cli.UsageError{Err: fmt.Errorf("%s: %w", cli.OneLine(cli.Clip(area)), err)}
 			}
 			change.Averages = append(change.Averages, rentcap.Average{Area: area, Week: week, New: i == 1})
 		}
@@ -87,14 +86,14 @@ func (c *capSetCmd) Run(e *cli.Env) error {
 		if err != nil {
 			return err
 		}
-		var theCommand command.Command = proposal
+		var cmd command.Command = proposal
 		switch {
 		case c.DryRun:
-			theCommand = command.Preview{Commands: []command.Command{proposal.Cap}}
+			cmd = command.Preview{Commands: []command.Command{proposal.Cap}}
 		case proposal.NeedsSource:
 			return cli.UsageError{Err: errors.New("use --source to say where the new figures come from")}
 		}
-		if _, err := e.Do(s, theCommand); err != nil {
+		if _, err := e.Do(s, cmd); err != nil {
 			return err
 		}
 		if err := c.answer(e, s, proposal); err != nil || len(proposal.Skipped) == 0 {
@@ -121,10 +120,10 @@ func (c *capSetCmd) answer(e *cli.Env, s *sqlite.Store, proposal *rentcap.Propos
 	var cells [][]string
 	for _, d := range proposal.Differences {
 		changes = append(changes, capChangeOut(d))
-		cells = append(cells, []string{d.Area, cmp.Or(cli.Known(d.Old > 0, d.Old.String()), "none"), d.New.String()})
+		cells = append(cells, []string{d.Area, cmp.Or(cli.If(d.Old > 0, d.Old.String()), "none"), d.New.String()})
 	}
 	e.Warn(proposal.Notes...)
-	if proposal.Older != "" && e.Json { // otherwise it follows the long table
+	if proposal.Older != "" && e.JSON { // otherwise it follows the long table
 		e.Warn(proposal.Older)
 	}
 	e.Warn(proposal.Skipped...)
@@ -133,12 +132,12 @@ func (c *capSetCmd) answer(e *cli.Env, s *sqlite.Store, proposal *rentcap.Propos
 		Changes []capChangeOut `json:"changes"`
 		Skipped []string       `json:"skipped"`
 		DryRun  bool           `json:"dry_run"`
-	}{capOutOf(&policy), changes, cli.List(proposal.Skipped), c.DryRun}, func(p *cli.Paper) {
+	}{capOutOf(&policy), changes, cli.OrEmpty(proposal.Skipped), c.DryRun}, func(p *cli.Paper) {
 		if len(cells) > 0 {
 			cli.Table(p, "AREA|OLD CAP|NEW CAP", cells)
 		}
-		p.F("%s %d%% of the average rent from %s.\nAreas with a new cap: %d. Live rooms over the cap: %d of %d.\n",
-			cmp.Or(cli.Known(c.DryRun, "Nothing has been saved. The cap would be"), "The cap is"), policy.Percent, policy.From.Long(), len(changes), rooms.Over, rooms.Live)
-		cli.Lines(p, "Note:", rentcap.CautionFor(&policy.Cap), "Warning:", proposal.Older)
+		p.Printf("%s %d%% of the average rent from %s.\nAreas with a new cap: %d. Live rooms over the cap: %d of %d.\n",
+			cmp.Or(cli.If(c.DryRun, "Nothing has been saved. The cap would be"), "The cap is"), policy.Percent, policy.From.Long(), len(changes), rooms.Over, rooms.Live)
+		cli.Pairs(p, "Note:", rentcap.CautionFor(&policy.Cap), "Warning:", proposal.Older)
 	})
 }

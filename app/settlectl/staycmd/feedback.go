@@ -77,12 +77,12 @@ func (c *bookChoiceCmd) Run(e *cli.Env) error {
 }
 
 // showFeedbackAfter runs a command if it is not nil, and prints what has been said about the booking.
-func (b *bookingArg) showFeedbackAfter(e *cli.Env, theCommand func(*sqlite.Store, core.ID) (command.Command, error)) error {
-	return e.With(func(s *sqlite.Store, _ command.Me) error {
+func (b *bookingArg) showFeedbackAfter(e *cli.Env, commandFor func(*sqlite.Store, core.ID) (command.Command, error)) error {
+	return e.WithStore(func(s *sqlite.Store, _ command.Me) error {
 		id, err := e.Booking(s, b.Booking)
-		if err == nil && theCommand != nil {
+		if err == nil && commandFor != nil {
 			var c command.Command
-			if c, err = theCommand(s, id); err == nil {
+			if c, err = commandFor(s, id); err == nil {
 				_, err = e.Do(s, c)
 			}
 		}
@@ -99,12 +99,12 @@ func (b *bookingArg) showFeedbackAfter(e *cli.Env, theCommand func(*sqlite.Store
 			Answers []feedbackOut `json:"answers"`
 			Choice  string        `json:"choice,omitempty"`
 			Chosen  string        `json:"chosen_at,omitempty"`
-		}{id.String(), feedbackRows(f.Given), choice.code, cli.Instant(f.Chosen)}, func(p *cli.Paper) {
+		}{id.String(), feedbackRows(f.Given), choice.code, cli.InstantText(f.Chosen)}, func(p *cli.Paper) {
 			switch {
 			case choice.code != "":
-				p.F("%s This was recorded on %s.\n", choice.sentence, f.Chosen.Date().Long())
+				p.Printf("%s This was recorded on %s.\n", choice.sentence, f.Chosen.Date().Long())
 			case len(f.Given) == 0:
-				p.F("There are no answers to show.\n")
+				p.Printf("There are no answers to show.\n")
 			}
 			showFeedback(p, f.Given)
 		})
@@ -132,8 +132,8 @@ func feedbackRows(given []safety.GivenAnswers) []feedbackOut {
 	out := []feedbackOut{}
 	for _, a := range given {
 		out = append(out, feedbackOut{
-			Booking: a.Booking.String(), From: sideCodes[a.From], Guest: cli.Known(a.From == core.SideGuest, cli.IdText(a.Guest)),
-			Safe: wishCodes[a.Safe], Going: a.Going, Again: wishCodes[a.Again], At: cli.Instant(a.At), RecordedBy: a.RecordedBy,
+			Booking: a.Booking.String(), From: sideCodes[a.From], Guest: cli.If(a.From == core.SideGuest, cli.IDText(a.Guest)),
+			Safe: wishCodes[a.Safe], Going: a.Going, Again: wishCodes[a.Again], At: cli.InstantText(a.At), RecordedBy: a.RecordedBy,
 			Misfiled: a.Misfiled,
 		})
 	}
@@ -145,7 +145,7 @@ func showFeedback(p *cli.Paper, given []safety.GivenAnswers) {
 	for _, a := range given {
 		from := "Host"
 		if a.From == core.SideGuest {
-			from = "Guest " + cli.Short(a.Guest)
+			from = "Guest " + cli.ShortID(a.Guest)
 		}
 		rows = append(rows, []string{a.At.Date().Short(), from, a.RecordedBy, a.Words()})
 	}

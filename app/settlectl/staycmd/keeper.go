@@ -40,7 +40,7 @@ type keepable struct {
 
 // Run records it.
 func (c *KeeperCmd) Run(e *cli.Env) error {
-	return e.With(func(s *sqlite.Store, _ command.Me) error {
+	return e.WithStore(func(s *sqlite.Store, _ command.Me) error {
 		k, err := c.find(e, s)
 		if err != nil {
 			return err
@@ -53,17 +53,17 @@ func (c *KeeperCmd) Run(e *cli.Env) error {
 			return err
 		}
 		out.Device, out.Name, out.KeptHere = by.Device.String(), by.Person, by.Here
-		out.AlwaysOn, out.Revoked, out.Seen = by.AlwaysOn, by.Revoked, cli.Instant(by.Seen)
+		out.AlwaysOn, out.Revoked, out.Seen = by.AlwaysOn, by.Revoked, cli.InstantText(by.Seen)
 		return e.Answer(out, func(p *cli.Paper) {
-			p.F("%s is managed by %s.\n", cli.Line(what), cli.Line(by.Label()))
+			p.Printf("%s is managed by %s.\n", cli.OneLine(what), cli.OneLine(by.Label()))
 			switch {
 			case by.Revoked && by.TakeOver.Say != "":
-				p.F("That computer has been removed. Run this command with --take-over.\n")
+				p.Printf("That computer has been removed. Run this command with --take-over.\n")
 			case by.Revoked:
-				p.F("That computer has been removed. Ask your Settle registrar (who manages access) to run this command " +
+				p.Printf("That computer has been removed. Ask your Settle registrar (who manages access) to run this command " +
 					"with --take-over.\n")
 			case !by.Here && !by.Seen.IsZero():
-				p.F("That computer last connected on %s.\n", by.Seen)
+				p.Printf("That computer last connected on %s.\n", by.Seen)
 			}
 		})
 	})

@@ -10,8 +10,8 @@ import (
 	"settle.example/settle/marketplace/sqlite"
 )
 
-// ListingAddressCmd enters or changes an address.
-type ListingAddressCmd struct {
+// listingAddressCmd enters or changes an address.
+type listingAddressCmd struct {
 	Phone     string   `help:"The contact phone number. This applies to all rooms in the home."`
 	DoorNotes string   `help:"How to get into the home. This applies to all its rooms."`
 	Address   string   `required:"" help:"The full address, with the postcode. Another house needs its own visit and safety checks, so its listing is paused until you enter them and publish it again. The address is shared with the guest's recruitment leads and the coordinators when a request is accepted."`
@@ -50,8 +50,8 @@ func (f movedFlags) do(e *cli.Env, s *sqlite.Store, c command.Command) error {
 }
 
 // Run saves it.
-func (c *ListingAddressCmd) Run(e *cli.Env) error {
-	return e.With(func(s *sqlite.Store, _ command.Me) error {
+func (c *listingAddressCmd) Run(e *cli.Env) error {
+	return e.WithStore(func(s *sqlite.Store, _ command.Me) error {
 		give := rooms.GiveAddress{Address: c.Address, Phone: c.Phone, DoorNotes: c.DoorNotes}
 		err := c.choose(e, s, &give)
 		if err == nil {
@@ -68,22 +68,22 @@ func (c *ListingAddressCmd) Run(e *cli.Env) error {
 		return e.Answer(struct {
 			Home string `json:"home"`
 		}{give.Home.String()}, func(p *cli.Paper) {
-			p.F("The address has been saved. If any guests are already booked, their recruitment leads will also be able " +
+			p.Printf("The address has been saved. If any guests are already booked, their recruitment leads will also be able " +
 				"to see it.\n")
 		})
 	})
 }
 
-// ListingMovedCmd records a move that was saved as a correction.
-type ListingMovedCmd struct{ RoomArg }
+// listingMovedCmd records a move that was saved as a correction.
+type listingMovedCmd struct{ roomArg }
 
 // Run records it.
-func (c *ListingMovedCmd) Run(e *cli.Env) error {
+func (c *listingMovedCmd) Run(e *cli.Env) error {
 	return c.act(e, func(id core.ID) command.Command { return rooms.RecordMove{Room: id} })
 }
 
 // choose fills in the home and rooms that the flags name.
-func (c *ListingAddressCmd) choose(e *cli.Env, s *sqlite.Store, give *rooms.GiveAddress) error {
+func (c *listingAddressCmd) choose(e *cli.Env, s *sqlite.Store, give *rooms.GiveAddress) error {
 	for _, typed := range c.Room {
 		id, err := e.Room(s, typed)
 		if err != nil {
@@ -100,7 +100,7 @@ func (c *ListingAddressCmd) choose(e *cli.Env, s *sqlite.Store, give *rooms.Give
 	if err != nil {
 		return err
 	}
-	if give.Home, err = home(e, s, c.Home, owner); err != nil {
+	if give.Home, err = findHome(e, s, c.Home, owner); err != nil {
 		return err
 	}
 	rooms, err := s.Rooms(e.Ctx, rooms.RoomFilter{Mine: owner.IsZero()})

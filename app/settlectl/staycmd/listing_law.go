@@ -5,7 +5,6 @@ import (
 	"strings"
 
 	"settle.example/settle/app/settlectl/cli"
-	"settle.example/settle/app/settlectl/guestcmd"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
@@ -56,21 +55,21 @@ func (f safetyFlags) over(s rooms.RoomSafety) rooms.RoomSafety {
 	return s
 }
 
-// ListingDeclareCmd changes what is declared of a room.
-type ListingDeclareCmd struct {
-	RoomArg
+// listingDeclareCmd changes what is declared of a room.
+type listingDeclareCmd struct {
+	roomArg
 	declareFlags
 	Since       core.Date `year:"past" placeholder:"DATE" help:"The date the type of home changed. Leave this out if it has never changed."`
 	SharedSpace string    `enum:"unknown,shared,not_shared" default:"unknown" help:"Whether the guest shares a kitchen, bathroom or living room: shared or not_shared."`
 	Furnished   bool      `help:"Confirm that the room is furnished."`
-	guestcmd.HouseholdFlags
+	cli.HouseholdFlags
 	livingFlags
 	privateFlag
 	safetyFlags
 }
 
 // Run changes it.
-func (c *ListingDeclareCmd) Run(e *cli.Env) error {
+func (c *listingDeclareCmd) Run(e *cli.Env) error {
 	return e.WithID(e.Room, c.Room, func(s *sqlite.Store, id core.ID) error {
 		corrections, titles, err := c.correctOtherRooms(e, s, id)
 		if err != nil {
@@ -88,12 +87,12 @@ func (c *ListingDeclareCmd) Run(e *cli.Env) error {
 		if titles != nil {
 			e.Say("The date has also been corrected for %s, at the same address.", plural.And(titles))
 		}
-		return PrintListingState(e, s, id, envCaution, func(e *cli.Env, d *rooms.RoomDetail) { c.nameOtherRooms(e, s, d) })
+		return printListingState(e, s, id, sayLegalCautions, func(e *cli.Env, d *rooms.RoomDetail) { c.nameOtherRooms(e, s, d) })
 	})
 }
 
 // correctOtherRooms returns the changes to the rooms in the same house that have a date which is being corrected, and their titles.
-func (c *ListingDeclareCmd) correctOtherRooms(e *cli.Env, s *sqlite.Store, id core.ID) (all []command.Command, titles []string, _ error) {
+func (c *listingDeclareCmd) correctOtherRooms(e *cli.Env, s *sqlite.Store, id core.ID) (all []command.Command, titles []string, _ error) {
 	d, err := s.RoomDetail(e.Ctx, id)
 	if err != nil {
 		return nil, nil, err
@@ -103,14 +102,14 @@ func (c *ListingDeclareCmd) correctOtherRooms(e *cli.Env, s *sqlite.Store, id co
 		was := other.SafetyAnswers()
 		if is := offering.CorrectChecks(d.SafetyAnswers(), c.safetyFlags.over(d.SafetyAnswers()), was); is != was {
 			all = append(all, rooms.ChangeRoom{Room: other.ID, Facts: other.Facts, Safety: &is, Was: &other})
-			titles = append(titles, "“"+cli.Line(other.Title)+"”")
+			titles = append(titles, "“"+cli.OneLine(other.Title)+"”")
 		}
 	}
 	return all, titles, err
 }
 
 // nameOtherRooms says which rooms in the same house lack the new dates.
-func (c *ListingDeclareCmd) nameOtherRooms(e *cli.Env, s *sqlite.Store, d *rooms.RoomDetail) {
+func (c *listingDeclareCmd) nameOtherRooms(e *cli.Env, s *sqlite.Store, d *rooms.RoomDetail) {
 	given := rooms.RoomSafety{Gas: c.Gas, Electrical: c.Electrical, SmokeAlarm: c.SmokeAlarm, COAlarm: c.COAlarm}
 	if given == (rooms.RoomSafety{}) {
 		return
@@ -122,19 +121,19 @@ func (c *ListingDeclareCmd) nameOtherRooms(e *cli.Env, s *sqlite.Store, d *rooms
 	for i, other := range others {
 		if _, behind := offering.ShareChecks(rooms.RoomSafety{}, given, &others[i]); behind {
 			e.Say("“%s” is at the same address, and does not have these dates. To add them, use the same options with: settlectl listing declare %s",
-				cli.Line(other.Title), cli.Short(other.ID))
+				cli.OneLine(other.Title), cli.ShortID(other.ID))
 		}
 	}
 }
 
-func (c *ListingDeclareCmd) command(e *cli.Env, d *rooms.RoomDetail) command.Command {
+func (c *listingDeclareCmd) command(e *cli.Env, d *rooms.RoomDetail) command.Command {
 	declared := c.declareFlags.over(d.Declared())
 	declared.Since = cmp.Or(c.Since, declared.Since)
 	change := rooms.ChangeRoom{Room: d.ID, Facts: d.Facts, Declared: &declared}
 	change.Facts.Shared = cmp.Or(cli.EnumByName(c.SharedSpace, core.SharedNo), d.Facts.Shared)
 	if notes := c.livingFlags.over(d.Household); notes != d.Household {
-		notes = c.checked(e, rooms.RoomWords{Notes: notes}, d.Facts.Supply, giveaway.Known{Address: d.Address, DoorNotes: d.DoorNotes}).Notes
-		change.Words = &rooms.RoomWords{Title: d.Title, Description: d.Description, HouseRules: d.Rules, Notes: notes}
+		notes = c.checked(e, rooms.RoomWords{HouseholdNotes: notes}, d.Facts.Supply, giveaway.Known{Address: d.Address, DoorNotes: d.DoorNotes}).HouseholdNotes
+		change.Words = &rooms.RoomWords{Title: d.Title, Description: d.Description, HouseRules: d.Rules, HouseholdNotes: notes}
 	}
 	if c.Furnished {
 		change.Facts.Guards |= core.Furnished
@@ -153,14 +152,14 @@ func (c *ListingDeclareCmd) command(e *cli.Env, d *rooms.RoomDetail) command.Com
 	return change
 }
 
-// envCaution tells a host what the law says of their room, and what they have yet to declare.
-func envCaution(e *cli.Env, d *rooms.RoomDetail) {
+// sayLegalCautions tells a host what the law says of their room, and what they have yet to declare.
+func sayLegalCautions(e *cli.Env, d *rooms.RoomDetail) {
 	today := core.DateOf(e.Time())
 	for _, n := range d.Cautions(today) {
 		e.Say("%s", n.Text)
 	}
 	if len(d.Cautions(today)) > 0 {
-		e.Warn(rooms.StaleNote(today))
+		e.Warn(rooms.StaleRuleNote(today))
 	}
 	var flags []string
 	if d.Declared().Premises == core.PremisesUnknown {
@@ -172,6 +171,6 @@ func envCaution(e *cli.Env, d *rooms.RoomDetail) {
 		flags = append(flags, "--consents")
 	}
 	if len(flags) > 0 {
-		e.Say("Check that the options in this command are correct for the room, then run it: settlectl listing declare %s %s", cli.Short(d.ID), strings.Join(flags, " "))
+		e.Say("Check that the options in this command are correct for the room, then run it: settlectl listing declare %s %s", cli.ShortID(d.ID), strings.Join(flags, " "))
 	}
 }

@@ -10,29 +10,29 @@ import (
 	"settle.example/settle/marketplace/sqlite"
 )
 
-// ListingJourneyCmd records how a guest would get to work.
-type ListingJourneyCmd struct {
-	RoomArg
+// listingJourneyCmd records how a guest would get to work.
+type listingJourneyCmd struct {
+	roomArg
 	To      string `required:"" placeholder:"WORKPLACE" help:"The hospital or other workplace, by name or code."`
 	By      string `required:"" enum:"walk,cycle,bus,train,shuttle,other,none,unknown" help:"How they would travel: walk, cycle, bus, train, shuttle or other. Use none if they would need a car or taxi, or unknown to remove the answer."`
 	Minutes int    `placeholder:"N" help:"The minutes from door to door. Settle rounds this up to the next 5."`
 }
 
 // Help gives the question.
-func (*ListingJourneyCmd) Help() string { return rooms.Question }
+func (*listingJourneyCmd) Help() string { return rooms.CommuteQuestion }
 
 // Run records it.
-func (c *ListingJourneyCmd) Run(e *cli.Env) error {
+func (c *listingJourneyCmd) Run(e *cli.Env) error {
 	work, err := e.PlaceNamed(c.To)
 	if err != nil {
 		return err
 	}
 	return e.WithID(e.Room, c.Room, func(s *sqlite.Store, id core.ID) error {
-		answer := core.Commute{Site: work.Code, By: rooms.WayOf(c.By).Code, Minutes: c.Minutes}
+		answer := core.Commute{Site: work.Code, By: rooms.TravelModeOf(c.By).Code, Minutes: c.Minutes}
 		if _, err := e.Do(s, rooms.StateCommute{Room: id, Commute: answer}); err != nil {
 			return err
 		}
-		return PrintListingState(e, s, id, func(e *cli.Env, d *rooms.RoomDetail) { e.Say("%s", rooms.TripTo(&d.Room, work).Sentence()) })
+		return printListingState(e, s, id, func(e *cli.Env, d *rooms.RoomDetail) { e.Say("%s", rooms.TripTo(&d.Room, work).Sentence()) })
 	})
 }
 
@@ -44,7 +44,7 @@ type commuteOut struct {
 }
 
 // commuteOf is nil if the journey has not been checked.
-func commuteOf(a rooms.Answer) *commuteOut {
+func commuteOf(a rooms.CommuteAnswer) *commuteOut {
 	if a.By == "" {
 		return nil
 	}
@@ -52,16 +52,16 @@ func commuteOf(a rooms.Answer) *commuteOut {
 }
 
 func showCommutes(p *cli.Paper, ref *assets.Reference, all []core.Commute) {
-	p.F("\nGetting to work for 7am without a car, including on Sundays\n")
+	p.Printf("\nGetting to work for 7am without a car, including on Sundays\n")
 	for _, c := range all {
-		p.F("  %s: %s\n", cli.Line(ref.SiteName(c.Site)), rooms.Answer(c).Label())
+		p.Printf("  %s: %s\n", cli.OneLine(ref.SiteName(c.Site)), rooms.CommuteAnswer(c).Label())
 	}
 	if len(all) == 0 {
-		p.F("  %s\n", rooms.NotChecked)
+		p.Printf("  %s\n", rooms.CommuteNotChecked)
 	}
 }
 
-// livingOut is [rooms.Notes] in JSON.
+// livingOut is [rooms.HouseholdNotes] in JSON.
 type livingOut struct {
 	Pets         string `json:"pets,omitempty"`
 	Residents    string `json:"who_lives_there,omitempty"`
@@ -76,8 +76,8 @@ type livingFlags struct {
 }
 
 // over applies the flags to the stored answers.
-func (f livingFlags) over(n rooms.Notes) rooms.Notes {
-	return rooms.Notes{
+func (f livingFlags) over(n rooms.HouseholdNotes) rooms.HouseholdNotes {
+	return rooms.HouseholdNotes{
 		Pets: *cmp.Or(f.Pets, &n.Pets), Residents: *cmp.Or(f.WhoLivesThere, &n.Residents), Availability: *cmp.Or(f.WhenFree, &n.Availability),
 	}
 }

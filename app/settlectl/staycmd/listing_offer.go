@@ -2,7 +2,6 @@ package staycmd
 
 import (
 	"settle.example/settle/app/settlectl/cli"
-	"settle.example/settle/app/settlectl/guestcmd"
 	"settle.example/settle/internal/written"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
@@ -14,8 +13,8 @@ import (
 	"settle.example/settle/marketplace/sqlite"
 )
 
-// ListingOfferCmd sends a short offer of a room to the host's trust.
-type ListingOfferCmd struct {
+// listingOfferCmd sends a short offer of a room to the host's trust.
+type listingOfferCmd struct {
 	Postcode string     `required:"" help:"The postcode of your home. Other members only see the first part."`
 	Rent     core.Pence `required:"" placeholder:"AMOUNT" help:"The weekly rent, such as £115 (or 11500 in pence)."`
 	Includes string     `placeholder:"LIST" help:"What the rent includes, such as bills,internet,meals. The rent cap is higher if bills or meals are included."`
@@ -26,14 +25,14 @@ type ListingOfferCmd struct {
 	Home     string     `xor:"where" placeholder:"HOME" help:"The ID of a home that you have already added. Use this instead of --address."`
 	Phone    *string    `help:"Your phone number. Your guest gets it with the address. Default: the one in your contact details."`
 	Email    *string    `help:"Your email address. Default: the one in your contact details."`
-	guestcmd.HouseholdFlags
+	cli.HouseholdFlags
 }
 
 // Help says who can see a listing.
-func (*ListingOfferCmd) Help() string { return listingPrivacy }
+func (*listingOfferCmd) Help() string { return listingPrivacy }
 
 // Run sends it, and shows what is left to do.
-func (c *ListingOfferCmd) Run(e *cli.Env) error {
+func (c *listingOfferCmd) Run(e *cli.Env) error {
 	included, err := rooms.ParseIncluded(c.Includes)
 	if err != nil {
 		return err
@@ -46,9 +45,9 @@ func (c *ListingOfferCmd) Run(e *cli.Env) error {
 		Street: c.Address, Postcode: c.Postcode, Area: c.Area, Week: c.Rent, Included: included, From: c.From, Until: c.Until,
 		Phone: c.Phone, Email: c.Email, Adults: int(c.Adults), Children: int(c.Children),
 	}
-	return e.With(func(s *sqlite.Store, _ command.Me) error {
+	return e.WithStore(func(s *sqlite.Store, _ command.Me) error {
 		if c.Home != "" {
-			if offer.Home, err = home(e, s, c.Home, core.ID{}); err != nil {
+			if offer.Home, err = findHome(e, s, c.Home, core.ID{}); err != nil {
 				return err
 			}
 		}
@@ -64,12 +63,12 @@ func (c *ListingOfferCmd) Run(e *cli.Env) error {
 	})
 }
 
-// ListingChecklistCmd shows what is left before a room's first guest.
-type ListingChecklistCmd struct{ RoomArg }
+// listingChecklistCmd shows what is left before a room's first guest.
+type listingChecklistCmd struct{ roomArg }
 
 // Run shows it.
-func (c *ListingChecklistCmd) Run(e *cli.Env) error {
-	return e.With(func(s *sqlite.Store, me command.Me) error {
+func (c *listingChecklistCmd) Run(e *cli.Env) error {
+	return e.WithStore(func(s *sqlite.Store, me command.Me) error {
 		id, err := e.Room(s, c.Room)
 		if err != nil {
 			return err
@@ -80,7 +79,7 @@ func (c *ListingChecklistCmd) Run(e *cli.Env) error {
 		}
 		if me.Person.IsZero() || d.HostPerson() != me.Person {
 			return core.Errorf(core.NotAllowed, "Only the host of this room has a checklist. "+
-				"To see its details, run: settlectl room %s", cli.Short(id))
+				"To see its details, run: settlectl room %s", cli.ShortID(id))
 		}
 		return printChecklist(e, s, id)
 	})
@@ -118,31 +117,31 @@ func printChecklist(e *cli.Env, s *sqlite.Store, id core.ID) error {
 		Approved bool               `json:"approved"`
 		Items    []checklistItemOut `json:"items"`
 	}{id.String(), d.StateNow.String(), !d.OfferedAt.IsZero() || !d.Owner.IsZero(), trust.Approved, items}, func(p *cli.Paper) {
-		p.F("%s  %s: %s, %s\n\n", cli.Short(id), d.StateNow.Label(), cli.Line(rooms.RoomName(d.Title, d.HostName)), d.Week.Week())
+		p.Printf("%s  %s: %s, %s\n\n", cli.ShortID(id), d.StateNow.Label(), cli.OneLine(rooms.RoomName(d.Title, d.HostName)), d.Week.Week())
 		for _, item := range items {
-			p.F("%-6s %s\n", map[bool]string{true: "Done", false: "To do"}[item.Done], item.Title)
+			p.Printf("%-6s %s\n", map[bool]string{true: "Done", false: "To do"}[item.Done], item.Title)
 			if item.Command != "" {
-				p.F("       %s\n", item.Command)
+				p.Printf("       %s\n", item.Command)
 			}
 		}
-		p.F("\n%s\n%s\n", cli.Line(trust.Sent), trust.Next)
+		p.Printf("\n%s\n%s\n", cli.OneLine(trust.Sent), trust.Next)
 	})
 }
 
 func stepLine(step offering.Step, r *core.Room) string {
-	room := cli.Short(r.ID)
+	room := cli.ShortID(r.ID)
 	return map[offering.Step]string{
-		offering.StepAddress:    cli.Words("listing address --room", room, "--address ADDRESS"),
-		offering.StepRent:       cli.Words("listing price", room, "--rent AMOUNT"),
-		offering.StepHome:       cli.Words("listing declare", room, "--premises TYPE --shared-space shared|not_shared --furnished --adults N --children N"),
-		offering.StepSafety:     cli.Words("listing declare", room, "--smoke-alarm DATE --gas DATE --co-alarm DATE (or --no-gas)"),
-		offering.StepPermission: cli.Words("listing declare", room, cli.Known(offering.NeedsColleague(r), "--vouched-by NAME ")+"--consents"),
-		offering.StepPublish:    cli.Words("listing live", room),
+		offering.StepAddress:    cli.ShellLine("listing address --room", room, "--address ADDRESS"),
+		offering.StepRent:       cli.ShellLine("listing price", room, "--rent AMOUNT"),
+		offering.StepHome:       cli.ShellLine("listing declare", room, "--premises TYPE --shared-space shared|not_shared --furnished --adults N --children N"),
+		offering.StepSafety:     cli.ShellLine("listing declare", room, "--smoke-alarm DATE --gas DATE --co-alarm DATE (or --no-gas)"),
+		offering.StepPermission: cli.ShellLine("listing declare", room, cli.If(offering.NeedsColleague(r), "--vouched-by NAME ")+"--consents"),
+		offering.StepPublish:    cli.ShellLine("listing live", room),
 	}[step]
 }
 
-// takeOver claims a room that leads listed for the user, who is about to change it or answer for it.
-func takeOver(e *cli.Env, s *sqlite.Store, d *rooms.RoomDetail) error {
+// takeOverRoom claims a room that leads listed for the user, who is about to change it or answer for it.
+func takeOverRoom(e *cli.Env, s *sqlite.Store, d *rooms.RoomDetail) error {
 	me, err := s.Me(e.Ctx)
 	if err != nil || d.Mine || !offering.ListedFor(&d.Room, me.Actor) {
 		return err
@@ -153,59 +152,18 @@ func takeOver(e *cli.Env, s *sqlite.Store, d *rooms.RoomDetail) error {
 	return err
 }
 
-// answerAsHost is [bookingArg.simply] for accepting or declining a request.
-func (b *bookingArg) answerAsHost(e *cli.Env, theCommand func(core.ID) command.Command) error {
-	return b.act(e, func(s *sqlite.Store, id core.ID) (command.Command, error) {
-		return theCommand(id), prepareToAnswer(e, s, id)
-	})
-}
-
-// prepareToAnswer leaves it to the answer to say what is wrong with the booking.
-func prepareToAnswer(e *cli.Env, s *sqlite.Store, id core.ID) error {
-	if booking, room, err := stay(e, s, id); err == nil && booking.State == core.StateRequested {
-		if err := takeOver(e, s, room); err != nil {
-			return err
-		}
-		if booking, _, err = stay(e, s, id); err == nil && booking.AwaitsGuest {
-			e.Say("The guest’s needs and any note from their lead have not reached this computer. " +
-				"Read the booking after the lead’s computer has connected, or phone the lead.")
-		}
-	}
-	return nil
-}
-
-// ListingAddHostCmd adds the member that a room is waiting for.
-type ListingAddHostCmd struct {
+// listingAddHostCmd adds the member that a room is waiting for.
+type listingAddHostCmd struct {
 	Room string `arg:"" help:"The room's ID."`
 }
 
 // Run adds them.
-func (c *ListingAddHostCmd) Run(e *cli.Env) error {
+func (c *listingAddHostCmd) Run(e *cli.Env) error {
 	return e.WithID(e.Room, c.Room, func(s *sqlite.Store, id core.ID) error {
 		if _, err := e.Do(s, imports.AddAwaitedHost{Room: id}); err != nil {
 			return err
 		}
 		e.Say("The room is linked to its host. A lead can record their checks.")
-		return PrintListingState(e, s, id, envCaution)
-	})
-}
-
-// MemberAddVolunteerCmd adds the member that some offers are waiting for.
-type MemberAddVolunteerCmd struct {
-	Email   string `arg:"" help:"The volunteer's email address."`
-	Discard bool   `help:"Erase their offers instead."`
-}
-
-// Run adds them.
-func (c *MemberAddVolunteerCmd) Run(e *cli.Env) error {
-	return e.With(func(s *sqlite.Store, _ command.Me) error {
-		if _, err := e.Do(s, imports.AddAwaitedVolunteer(*c)); err != nil {
-			return err
-		}
-		said := "The volunteer has been added with their offers. A lead can record their checks."
-		if c.Discard {
-			said = "The offer has been discarded."
-		}
-		return e.Answer(map[string]bool{"added": !c.Discard}, func(p *cli.Paper) { p.F("%s\n", said) })
+		return printListingState(e, s, id, sayLegalCautions)
 	})
 }

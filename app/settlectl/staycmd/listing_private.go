@@ -28,7 +28,7 @@ func (f privateFlag) checked(e *cli.Env, words rooms.RoomWords, supply core.Supp
 }
 
 // known returns the private details of the room that is being added to a home.
-func (c *ListingAddCmd) known(e *cli.Env, s *sqlite.Store, home core.ID) (giveaway.Known, error) {
+func (c *listingAddCmd) known(e *cli.Env, s *sqlite.Store, home core.ID) (giveaway.Known, error) {
 	homes, err := s.Homes(e.Ctx)
 	if err != nil {
 		return giveaway.Known{}, err
@@ -42,9 +42,9 @@ func (c *ListingAddCmd) known(e *cli.Env, s *sqlite.Store, home core.ID) (giveaw
 	return known, nil
 }
 
-type ListingRedactCmd struct{ RoomArg }
+type listingRedactCmd struct{ roomArg }
 
 // Run removes private details from a saved listing.
-func (c *ListingRedactCmd) Run(e *cli.Env) error {
-	return c.change(e, func(d *rooms.RoomDetail) command.Command { return giveaway.Remove{Room: d.ID} }, envCaution)
+func (c *listingRedactCmd) Run(e *cli.Env) error {
+	return c.change(e, func(d *rooms.RoomDetail) command.Command { return giveaway.Remove{Room: d.ID} }, sayLegalCautions)
 }

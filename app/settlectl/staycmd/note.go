@@ -5,8 +5,6 @@ import (
 	"strings"
 
 	"settle.example/settle/app/settlectl/cli"
-	"settle.example/settle/app/settlectl/guestcmd"
-	"settle.example/settle/app/settlectl/safetycmd"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/diary"
@@ -39,8 +37,8 @@ type noteOut struct {
 
 func noteOutOf(n *diary.Note) noteOut {
 	out := noteOut{
-		Note: n.ID.String(), Name: n.AboutName, At: cli.Instant(n.At), By: n.WriterName, Text: n.Text,
-		Due: n.Due.String(), Owner: cli.IdText(n.Owner), Done: n.Done, KeptUntil: n.KeptUntil.String(),
+		Note: n.ID.String(), Name: n.AboutName, At: cli.InstantText(n.At), By: n.WriterName, Text: n.Text,
+		Due: n.Due.String(), Owner: cli.IDText(n.Owner), Done: n.Done, KeptUntil: n.KeptUntil.String(),
 	}
 	if n.About != diary.Nobody {
 		out.Person = n.About.String()
@@ -56,40 +54,40 @@ type NotesCmd struct {
 
 // Run lists them, newest first.
 func (c *NotesCmd) Run(e *cli.Env) error {
-	return e.With(func(s *sqlite.Store, _ command.Me) (err error) {
+	return e.WithStore(func(s *sqlite.Store, _ command.Me) (err error) {
 		var person core.ID
 		var changes []history.Line
 		if c.Person != "" {
-			if person, changes, err = guestcmd.PersonWithHistory(e, s, c.Person); err != nil {
+			if person, changes, err = personWithHistory(e, s, c.Person); err != nil {
 				return err
 			}
 		}
-		all, err := guestcmd.NotesAbout(e, s, person)
+		all, err := cli.NotesAbout(e, s, person)
 		if err != nil {
 			return err
 		}
 		if c.Reminders {
 			all = slices.DeleteFunc(diary.Open(all), func(n diary.Note) bool { return n.Due.IsZero() })
 		}
-		out := notesOut{Notes: []noteOut{}, History: guestcmd.HistoryOf(changes)}
+		out := notesOut{Notes: []noteOut{}, History: cli.HistoryOf(changes)}
 		for _, n := range all {
 			out.Notes = append(out.Notes, noteOutOf(&n))
 		}
 		return e.Answer(out, func(p *cli.Paper) {
 			if len(all) == 0 {
-				p.F("There are no notes to show.\n")
+				p.Printf("There are no notes to show.\n")
 			}
 			for _, n := range all {
-				guestcmd.ShowNote(p, &n)
+				cli.ShowNote(p, &n)
 			}
-			guestcmd.ShowHistory(p, changes)
+			cli.ShowHistory(p, changes)
 		})
 	})
 }
 
 type notesOut struct {
-	Notes   []noteOut             `json:"notes"`
-	History []guestcmd.HistoryOut `json:"history,omitempty"`
+	Notes   []noteOut        `json:"notes"`
+	History []cli.HistoryOut `json:"history,omitempty"`
 }
 
 type noteAddCmd struct {
@@ -111,13 +109,13 @@ func (c *noteRemindCmd) Run(e *cli.Env) error { return c.add(e, nil) }
 
 // add also says who can read the note.
 func (c *noteRemindCmd) add(e *cli.Env, person *string) error {
-	return e.With(func(s *sqlite.Store, _ command.Me) (err error) {
+	return e.WithStore(func(s *sqlite.Store, _ command.Me) (err error) {
 		add := diary.Add{About: diary.Nobody, Text: c.Text, Due: c.Due}
 		if person != nil {
-			add.About, _, err = safetycmd.DataSubject(e, s, *person)
+			add.About, _, err = cli.FindAnyone(e, s, *person)
 		}
 		if err == nil && c.Owner != "" {
-			add.Owner, _, err = safetycmd.DataSubject(e, s, c.Owner)
+			add.Owner, _, err = cli.FindAnyone(e, s, c.Owner)
 		}
 		if err != nil {
 			return err
@@ -162,10 +160,10 @@ func answerNote(e *cli.Env, s *sqlite.Store, id core.ID) error {
 
 func answerFound(e *cli.Env, id core.ID, found []diary.Note) error {
 	if len(found) > 0 {
-		return e.Answer(noteOutOf(&found[0]), func(p *cli.Paper) { guestcmd.ShowNote(p, &found[0]) })
+		return e.Answer(noteOutOf(&found[0]), func(p *cli.Paper) { cli.ShowNote(p, &found[0]) })
 	}
 	return e.Answer(map[string]any{"note": id, "erased": true}, func(p *cli.Paper) {
-		p.F("The note has been erased. Other computers erase it when they next share changes. Someone may already have read it.\n")
+		p.Printf("The note has been erased. Other computers erase it when they next share changes. Someone may already have read it.\n")
 	})
 }
 
@@ -176,7 +174,7 @@ type noteArg struct {
 func (a noteArg) change(e *cli.Env, s *sqlite.Store, command func(note core.ID) command.Command) error {
 	id, err := cli.Pick("a note", a.Note, func(int) ([]core.ID, error) {
 		found, err := notesWithID(e, s, a.Note)
-		return cli.Ids(found, err, func(n diary.Note) core.ID { return n.ID })
+		return cli.IDs(found, err, func(n diary.Note) core.ID { return n.ID })
 	})
 	if err != nil {
 		return err
@@ -194,7 +192,7 @@ type noteDoneCmd struct {
 
 // Run marks it.
 func (c *noteDoneCmd) Run(e *cli.Env) error {
-	return e.With(func(s *sqlite.Store, _ command.Me) error {
+	return e.WithStore(func(s *sqlite.Store, _ command.Me) error {
 		return c.change(e, s, func(id core.ID) command.Command { return diary.MarkDone{Note: id, Reopen: c.Undo} })
 	})
 }
@@ -206,7 +204,7 @@ type notePutOffCmd struct {
 
 // Run changes the date.
 func (c *notePutOffCmd) Run(e *cli.Env) error {
-	return e.With(func(s *sqlite.Store, _ command.Me) error {
+	return e.WithStore(func(s *sqlite.Store, _ command.Me) error {
 		return c.change(e, s, func(id core.ID) command.Command { return diary.PutOff{Note: id, Due: c.Due} })
 	})
 }
@@ -218,8 +216,8 @@ type noteHandOverCmd struct {
 
 // Run changes the owner.
 func (c *noteHandOverCmd) Run(e *cli.Env) error {
-	return e.With(func(s *sqlite.Store, _ command.Me) error {
-		owner, _, err := safetycmd.DataSubject(e, s, c.Owner)
+	return e.WithStore(func(s *sqlite.Store, _ command.Me) error {
+		owner, _, err := cli.FindAnyone(e, s, c.Owner)
 		if err != nil {
 			return err
 		}
@@ -238,7 +236,23 @@ func (c *noteEraseCmd) Run(e *cli.Env) error {
 		message := bookEraseMessageCmd{bookingArg: bookingArg{Booking: c.Booking}, Message: c.Note}
 		return message.Run(e)
 	}
-	return e.With(func(s *sqlite.Store, _ command.Me) error {
+	return e.WithStore(func(s *sqlite.Store, _ command.Me) error {
 		return c.change(e, s, func(id core.ID) command.Command { return diary.Erase{Note: id} })
 	})
+}
+
+func personWithHistory(e *cli.Env, s *sqlite.Store, typed string) (person core.ID, lines []history.Line, _ error) {
+	ref, err := e.Reference()
+	if err != nil {
+		return person, nil, err
+	}
+	person, isMember, err := cli.FindAnyone(e, s, typed)
+	switch {
+	case err != nil:
+	case isMember:
+		lines, err = history.OfMember(e.Ctx, s, person)
+	default:
+		lines, err = history.OfGuest(e.Ctx, s, ref, person)
+	}
+	return person, lines, err
 }

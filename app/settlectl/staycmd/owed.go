@@ -82,7 +82,7 @@ func (c *OwedCmd) Run(e *cli.Env) error {
 			return cli.UsageError{Err: errors.New("--month must be a year and month, such as 2027-01")}
 		}
 	}
-	return e.With(func(s *sqlite.Store, me command.Me) error {
+	return e.WithStore(func(s *sqlite.Store, me command.Me) error {
 		m, err := payment.ReadMonth(e.Ctx, s, cmp.Or(string(c.Org), me.Org), day, today)
 		if err != nil {
 			return err
@@ -108,7 +108,7 @@ func (c *OwedCmd) Run(e *cli.Env) error {
 
 func (c *OwedCmd) exportAndPrint(e *cli.Env, s *sqlite.Store, me command.Me, m *payment.Month) (err error) {
 	if c.Drafts != "" { // a refusal after the export would leave the user unsure whether it was recorded
-		if err := cmp.Or(savefile.CheckFolder(c.Drafts), e.CheckPrivate(c.Drafts)); err != nil {
+		if err := cmp.Or(savefile.CheckEmptyFolder(c.Drafts), e.CheckPrivate(c.Drafts)); err != nil {
 			return err
 		}
 	}
@@ -140,7 +140,7 @@ func (c *OwedCmd) exportAndPrint(e *cli.Env, s *sqlite.Store, me command.Me, m *
 		return err
 	}
 	e.Say("%s", thanks.AfterExport(emailsErr, "The list "+c.Out))
-	e.Say("To save the emails, run: %s", cli.Words("owed --org", m.Org, "--month", m.Days.From.Time().Format("2006-01"), "--drafts FOLDER"))
+	e.Say("To save the emails, run: %s", cli.ShellLine("owed --org", m.Org, "--month", m.Days.From.Time().Format("2006-01"), "--drafts FOLDER"))
 	return cli.ErrPartial
 }
 
@@ -181,7 +181,7 @@ func (c *OwedCmd) saveCopy(e *cli.Env, s *sqlite.Store, me command.Me, m *paymen
 		ListTotal core.Pence `json:"list_total_pence"`
 		toPayOut
 	}{sum.Owed, toPayOf(sum)}, func(p *cli.Paper) {
-		p.F("Saved a copy of the list for %s. %s\n", m.Name(), sum.Headline())
+		p.Printf("Saved a copy of the list for %s. %s\n", m.Name(), sum.Headline())
 	})
 }
 
@@ -213,10 +213,10 @@ type adjustmentOut struct {
 
 func adjustmentsOf(m *payment.Month) (all []adjustmentOut) {
 	for _, a := range m.Adjustments() {
-		stay := owedStayOut{a.Booking.String(), a.Guest, a.Room, amountsOut(a.Amounts), false}
+		stay := owedStayOut{a.Booking.String(), a.Guest, a.Room, amountsOut(a.Charge), false}
 		all = append(all, adjustmentOut{a.Month.Time().Format("2006-01"), a.Host, stay, a.Calculation})
 	}
-	return cli.List(all)
+	return cli.OrEmpty(all)
 }
 
 func printAdjustments(p *cli.Paper, m *payment.Month) {
@@ -225,7 +225,7 @@ func printAdjustments(p *cli.Paper, m *payment.Month) {
 		rows = append(rows, []string{a.Month.Time().Format("January 2006"), a.Host, a.Guest, a.Calculation, a.Owed.String()})
 	}
 	if rows != nil && m.List.Refusal() == nil {
-		p.F("\n")
+		p.Printf("\n")
 		cli.Table(p, "ADJUSTMENT FOR|HOST|GUEST|CALCULATION|AMOUNT", rows)
 	}
 }
@@ -239,14 +239,14 @@ func printOwed(e *cli.Env, m *payment.Month, found exportChecks) error {
 	e.Warn(m.OtherMonths())
 	var hosts []owedHostOut
 	var rows [][]string
-	row := func(name string, a payment.Amounts) {
+	row := func(name string, a payment.Charge) {
 		rows = append(rows, []string{name, strconv.Itoa(a.Nights), a.Owed.String(), a.FromGuest.String(), a.Booked.String()})
 	}
 	for _, h := range m.Hosts {
-		hosts = append(hosts, owedHostOut{h.Name, amountsOut(h.Amounts), owedStays(h.Lines), h.Reference()})
-		row(h.Name, h.Amounts)
+		hosts = append(hosts, owedHostOut{h.Name, amountsOut(h.Charge), owedStays(h.Lines), h.Reference()})
+		row(h.Name, h.Charge)
 	}
-	row("Total", m.Amounts)
+	row("Total", m.Charge)
 	balances := m.Balances()
 	return e.Answer(struct {
 		Org   string `json:"org"`
@@ -267,28 +267,28 @@ func printOwed(e *cli.Env, m *payment.Month, found exportChecks) error {
 		LeftOut core.Pence `json:"not_recorded_pence"`
 		exportChecks
 	}{
-		m.Org, m.Days.From.Time().Format("2006-01"), amountsOut(m.Amounts), cli.List(hosts), owedStays(m.Unrecorded), owedStays(m.Unchecked()),
+		m.Org, m.Days.From.Time().Format("2006-01"), amountsOut(m.Charge), cli.OrEmpty(hosts), owedStays(m.Unrecorded), owedStays(m.Unchecked()),
 		adjustmentsOf(m), m.List.Total(), checks, m.List.Refusal() != nil, toPayOf(balances.Total()), payeesOf(balances),
-		payment.Added(m.Additions), found,
+		payment.TotalAdded(m.Additions), found,
 	}, func(p *cli.Paper) {
-		p.F("%s, %s\n", cli.Line(m.Trust), m.Name())
+		p.Printf("%s, %s\n", cli.OneLine(m.Trust), m.Name())
 		if len(balances) > 0 && m.List.Refusal() == nil {
 			printToPay(p, balances)
 		}
 		cli.Table(p, "HOST|NIGHTS|OWED|TO COLLECT FROM GUESTS|BOOKED, NOT OWED YET", rows)
 		printAdjustments(p, m)
 		for _, l := range m.Unrecorded {
-			p.F("To record who is paying for %s, run: settlectl book pays %s\n", cli.Line(l.Guest), cli.Short(l.Booking))
+			p.Printf("To record who is paying for %s, run: settlectl book pays %s\n", cli.OneLine(l.Guest), cli.ShortID(l.Booking))
 		}
 		for _, l := range m.Unchecked() {
-			p.F("To record when %s arrived, run: settlectl book arrived %s --on DATE\n", cli.Line(l.Guest), cli.Short(l.Booking))
+			p.Printf("To record when %s arrived, run: settlectl book arrived %s --on DATE\n", cli.OneLine(l.Guest), cli.ShortID(l.Booking))
 		}
 	})
 }
 
 func owedStays(lines []payment.Line) (all []owedStayOut) {
 	for _, l := range lines {
-		all = append(all, owedStayOut{l.Booking.String(), l.Guest, l.Room, amountsOut(l.Amounts), l.Disputed})
+		all = append(all, owedStayOut{l.Booking.String(), l.Guest, l.Room, amountsOut(l.Charge), l.Disputed})
 	}
-	return cli.List(all)
+	return cli.OrEmpty(all)
 }

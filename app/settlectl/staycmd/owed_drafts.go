@@ -37,16 +37,16 @@ func (c *OwedCmd) saveDrafts(e *cli.Env, s *sqlite.Store, shown *payment.Month) 
 		if err := accesslog.Of(accesslog.DraftEmails, len(all)).Record(e.Ctx, s); err != nil {
 			return nil, err
 		}
-		if err := savefile.Save(e.Ctx, c.Drafts, all); err != nil {
+		if err := savefile.WriteDrafts(e.Ctx, c.Drafts, all); err != nil {
 			return nil, err
 		}
-		e.Say("Saved %s in %s. %s", plural.Of(len(all), "rent email"), c.Drafts, savefile.Advice)
+		e.Say("Saved %s in %s. %s", plural.Of(len(all), "rent email"), c.Drafts, savefile.DraftsAdvice)
 	}
 	out := []rentEmailOut{}
 	for _, email := range emails {
 		row := rentEmailOut{Host: email.Name, Reference: email.Reference(), To: email.Draft.To, LeftOut: email.LeftOut}
 		if row.To != "" {
-			row.File = savefile.FileName(email.Draft)
+			row.File = savefile.DraftName(email.Draft)
 		} else if row.LeftOut == "" {
 			row.LeftOut = "Settle cannot email them. Phone them to check: " + email.Summary() + "."
 			if email.Phone != "" {
@@ -54,7 +54,7 @@ func (c *OwedCmd) saveDrafts(e *cli.Env, s *sqlite.Store, shown *payment.Month) 
 			}
 		}
 		if row.LeftOut != "" {
-			e.Say("No rent email for %s. %s", cli.Line(row.Host), cli.Line(row.LeftOut))
+			e.Say("No rent email for %s. %s", cli.OneLine(row.Host), cli.OneLine(row.LeftOut))
 		} else if email.Draft.Outside {
 			e.Warn(email.Draft.Caution())
 		}

@@ -72,7 +72,7 @@ func payeesOf(balances payment.Balances) (all []payeeOut) {
 	for _, b := range balances {
 		all = append(all, payeeOut{b.Name, b.Reference(), toPayOf(b.Sums)})
 	}
-	return cli.List(all)
+	return cli.OrEmpty(all)
 }
 
 func printToPay(p *cli.Paper, balances payment.Balances) {
@@ -81,7 +81,7 @@ func printToPay(p *cli.Paper, balances payment.Balances) {
 		rows = append(rows, []string{b.Name, b.Reference(), b.ToPay.String(), b.Paid.String(), b.ToRecover.String()})
 	}
 	cli.Table(p, "HOST|PAYEE REFERENCE|TO PAY|ALREADY PAID|TO RECOVER", rows)
-	p.F("\n")
+	p.Printf("\n")
 }
 
 type owedMonthOut struct {
@@ -117,14 +117,14 @@ func printMonths(e *cli.Env, m *payment.Month) error {
 		})
 		rows = append(rows, []string{each.Name(), each.Status(), each.NotSent.String(), sum.ToPay.String(), each.Paid.String()})
 	}
-	return e.Answer(cli.List(months), func(p *cli.Paper) {
+	return e.Answer(cli.OrEmpty(months), func(p *cli.Paper) {
 		if len(rows) == 0 {
-			p.F("There are no months to show for %s.\n", cli.Line(m.Trust))
+			p.Printf("There are no months to show for %s.\n", cli.OneLine(m.Trust))
 			return
 		}
 		cli.Table(p, "MONTH|STATUS|NOT SENT|SENT, NOT PAID|PAID", rows)
 		for _, total := range m.Months.YearTotals() {
-			p.F("%s\n", total)
+			p.Printf("%s\n", total)
 		}
 	})
 }

@@ -73,8 +73,8 @@ func (c *OwedCmd) askAboutEmptyRooms(e *cli.Env, absent []asplanned.Absent) (cho
 		}
 		chosen = append(chosen, stay.AsBooked())
 		if !c.PayAsBooked {
-			e.Say("%s  %s (%s). Check %s. %s", cli.Short(stay.Booking), cli.Line(stay.Who()), stay.Owed, stay.EmptyNights(),
-				cli.Line(stay.Doubt+" "+stay.Caution()))
+			e.Say("%s  %s (%s). Check %s. %s", cli.ShortID(stay.Booking), cli.OneLine(stay.Who()), stay.Owed, stay.EmptyNights(),
+				cli.OneLine(stay.Doubt+" "+stay.Caution()))
 			sayWays(e, stay)
 		}
 	}
@@ -106,18 +106,18 @@ func warnOfAbsences(e *cli.Env, absent []asplanned.Absent) (out []doubtfulRentOu
 		row := doubtfulRentOut{stay.Booking.String(), stay.Guest, stay.Host, stay.Owed, stay.Doubt, []cli.WayOut{}, stay.IsEmpty()}
 		switch {
 		case stay.IsEmpty():
-			e.Say("%s  Paid as booked: %s (%s).", cli.Short(stay.Booking), cli.Line(stay.Who()), stay.Owed)
+			e.Say("%s  Paid as booked: %s (%s).", cli.ShortID(stay.Booking), cli.OneLine(stay.Who()), stay.Owed)
 			out = append(out, row)
 			continue
 		case stay.Owed > 0:
-			e.Warn("This list pays " + stay.Owed.String() + " for " + cli.Line(stay.Who()) + ". " + stay.Doubt +
+			e.Warn("This list pays " + stay.Owed.String() + " for " + cli.OneLine(stay.Who()) + ". " + stay.Doubt +
 				" Check before you send it, and export it again if you correct the stay.")
 		default:
-			e.Warn("Rent has already been exported for " + cli.Line(stay.Who()) + ". " + stay.Doubt +
+			e.Warn("Rent has already been exported for " + cli.OneLine(stay.Who()) + ". " + stay.Doubt +
 				" If you correct the stay, the next export will adjust it.")
 		}
 		if stay.Word.Excerpt != "" {
-			e.Say("    %s", cli.Line(stay.Word.Excerpt))
+			e.Say("    %s", cli.OneLine(stay.Word.Excerpt))
 		}
 		row.Ways = sayWays(e, stay)
 		out = append(out, row)
@@ -147,9 +147,9 @@ func (c *OwedCmd) exportAsPlanned(e *cli.Env, s *sqlite.Store, me command.Me, m 
 			stay.Booking.String(), stay.Guest, stay.Host, stay.Owed, stay.Doubt == "", stay.Doubt, stay.FirstNight.String(),
 		})
 		if stay.Doubt == "" {
-			e.Say("%s  Arrival recorded: %s, from %s (%s).", cli.Short(stay.Booking), cli.Line(stay.Who()), stay.FirstNight.Long(), stay.Owed)
+			e.Say("%s  Arrival recorded: %s, from %s (%s).", cli.ShortID(stay.Booking), cli.OneLine(stay.Who()), stay.FirstNight.Long(), stay.Owed)
 		} else {
-			e.Say("%s  Left out: %s (%s). %s", cli.Short(stay.Booking), cli.Line(stay.Who()), stay.Owed, stay.Doubt)
+			e.Say("%s  Left out: %s (%s). %s", cli.ShortID(stay.Booking), cli.OneLine(stay.Who()), stay.Owed, stay.Doubt)
 		}
 	}
 	return then, out, nil

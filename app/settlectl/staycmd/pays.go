@@ -73,7 +73,7 @@ type PaysCmd struct {
 
 // Run sets the default if a flag asks for that, and lists the defaults.
 func (c *PaysCmd) Run(e *cli.Env) error {
-	return e.With(func(s *sqlite.Store, me command.Me) error {
+	return e.WithStore(func(s *sqlite.Store, me command.Me) error {
 		org := cmp.Or(string(c.Org), me.Org)
 		facts, err := s.PaymentFacts(e.Ctx, org)
 		if err != nil {
@@ -92,7 +92,7 @@ func (c *PaysCmd) Run(e *cli.Env) error {
 			if _, err = e.Do(s, payment.SetDefault{Org: org, From: c.From, Terms: terms}); err != nil {
 				return err
 			}
-			for _, date := range payment.Replaced(facts, from) {
+			for _, date := range payment.ReplacedDefaults(facts, from) {
 				e.Say("This replaces the default from %s. If you still need that default, enter it again.", date.Long())
 			}
 			if facts, err = s.PaymentFacts(e.Ctx, org); err != nil {
@@ -116,8 +116,8 @@ func printDefaults(e *cli.Env, facts bookings.PaymentFacts) error {
 	return e.Answer(struct {
 		Org      string       `json:"org"`
 		Defaults []defaultOut `json:"defaults"`
-	}{facts.Org, cli.List(all)}, func(p *cli.Paper) {
-		p.F("%s\n", cmp.Or(strings.Join(sentences, "\n"), "You have not set who normally pays the rent. "+
+	}{facts.Org, cli.OrEmpty(all)}, func(p *cli.Paper) {
+		p.Printf("%s\n", cmp.Or(strings.Join(sentences, "\n"), "You have not set who normally pays the rent. "+
 			"To set this, run a command like:\n    settlectl pays --nights 28 --when weekly"))
 	})
 }
@@ -152,7 +152,7 @@ func (c *bookPaysCmd) Run(e *cli.Env) error {
 		if err != nil {
 			return err
 		}
-		stay, err := payment.Read(e.Ctx, s, &b)
+		stay, err := payment.ReadStay(e.Ctx, s, &b)
 		if err != nil {
 			return err
 		}
@@ -164,11 +164,11 @@ func (c *bookPaysCmd) Run(e *cli.Env) error {
 			if _, err = e.Do(s, change); err != nil {
 				return err
 			}
-			if stay, err = payment.Read(e.Ctx, s, &b); err != nil {
+			if stay, err = payment.ReadStay(e.Ctx, s, &b); err != nil {
 				return err
 			}
 		}
-		rent, err := payment.OfStay(e.Ctx, s, &b.BookingRow)
+		rent, err := payment.ReadAmounts(e.Ctx, s, &b.BookingRow)
 		if err != nil {
 			return err
 		}
@@ -176,7 +176,7 @@ func (c *bookPaysCmd) Run(e *cli.Env) error {
 	})
 }
 
-func printWhoPays(e *cli.Env, stay payment.Stay, rent payment.RentpaidAmounts) error {
+func printWhoPays(e *cli.Env, stay payment.Stay, rent payment.Amounts) error {
 	trust, guest := stay.Parts()
 	return e.Answer(struct {
 		Booking string `json:"booking"`
@@ -188,7 +188,7 @@ func printWhoPays(e *cli.Env, stay payment.Stay, rent payment.RentpaidAmounts) e
 		Payments []string   `json:"payments,omitempty"`
 	}{stay.Booking.String(), termsOf(stay.Terms), !stay.Own, trust.Rent, guest.Rent, stay.Deposit, rent.Lines()}, func(p *cli.Paper) {
 		for _, text := range append(stay.Summary(), rent.Lines()...) {
-			p.F("%s\n", cli.Line(text))
+			p.Printf("%s\n", cli.OneLine(text))
 		}
 	})
 }

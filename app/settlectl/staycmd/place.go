@@ -8,7 +8,6 @@ import (
 	"strings"
 
 	"settle.example/settle/app/settlectl/cli"
-	"settle.example/settle/app/settlectl/guestcmd"
 	"settle.example/settle/assets"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/bookings/cohort"
@@ -76,7 +75,7 @@ func helpOf(h cohort.Help) (out helpOut, how string) {
 	out = helpOut{Change: h.Change, More: h.More}
 	var rooms []string
 	for _, r := range h.Rooms() {
-		out.Rooms, rooms = append(out.Rooms, r.ID.String()), append(rooms, cli.Short(r.ID))
+		out.Rooms, rooms = append(out.Rooms, r.ID.String()), append(rooms, cli.ShortID(r.ID))
 	}
 	c := h.Choice
 	switch {
@@ -85,11 +84,11 @@ func helpOf(h cohort.Help) (out helpOut, how string) {
 	case c == nil:
 		return out, "List or import more rooms"
 	}
-	out.Flags = fmt.Sprintf("--within %g", c.WithinKM) + cli.Known(c.MaxWeek > 0, " --max-rent £"+cli.Pounds(c.MaxWeek)) +
-		cli.Known(c.ExtraRent > 0, " --extra-rent £"+cli.Pounds(c.ExtraRent))
+	out.Flags = fmt.Sprintf("--within %g", c.WithinKM) + cli.If(c.MaxWeek > 0, " --max-rent £"+cli.Pounds(c.MaxWeek)) +
+		cli.If(c.ExtraRent > 0, " --extra-rent £"+cli.Pounds(c.ExtraRent))
 	for _, pin := range c.Pins {
-		out.Flags += " --pin " + cli.Short(pin.Arrival) + "=" + cli.Short(pin.Room) +
-			cli.Known(pin.Nights.Valid(), fmt.Sprintf(":%s:%s", pin.Nights.From, pin.Nights.To))
+		out.Flags += " --pin " + cli.ShortID(pin.Arrival) + "=" + cli.ShortID(pin.Room) +
+			cli.If(pin.Nights.Valid(), fmt.Sprintf(":%s:%s", pin.Nights.From, pin.Nights.To))
 	}
 	return out, "Use " + out.Flags
 }
@@ -105,8 +104,8 @@ func proposed(s cohort.Stay) proposedOut {
 
 func stayCells(s cohort.Stay) []string {
 	return []string{
-		s.Nights.From.Short(), fmt.Sprint(s.Nights.Nights()), cli.Short(s.Room.ID), s.Room.Title,
-		cli.Known(s.Commute.By == "", s.Distance()), s.Commute.Label(), s.Room.Week.String(),
+		s.Nights.From.Short(), fmt.Sprint(s.Nights.Nights()), cli.ShortID(s.Room.ID), s.Room.Title,
+		cli.If(s.Commute.By == "", s.Distance()), s.Commute.Label(), s.Room.Week.String(),
 	}
 }
 
@@ -114,11 +113,11 @@ const stayHeadings = "FROM|NIGHTS|ROOM|TITLE|DISTANCE|JOURNEY|WEEKLY RENT"
 
 // Run proposes, and asks unless it is a dry run. An interrupt shows the best so far and asks nobody.
 func (c *PlaceCmd) Run(e *cli.Env) error {
-	guestcmd.CollectLessOften()
+	cli.CollectLessOften()
 	if !(c.Within >= 0 && c.Within <= 20000) || !c.To.IsZero() && c.To <= c.From {
 		return cli.UsageError{Err: errors.New("--within must be from 0 to 20,000 kilometres, and --to must be after --from")}
 	}
-	return cli.UnsentIfStopped(e.With(func(s *sqlite.Store, me command.Me) error {
+	return cli.UnsentIfStopped(e.WithStore(func(s *sqlite.Store, me command.Me) error {
 		if !me.Roles.Has(core.RoleLead | core.RoleCoordinator) {
 			return core.Errorf(core.NotAllowed, "Only a recruitment lead or a coordinator can find beds for "+
 				"arrivals. Ask one of them to do this for you.")
@@ -135,7 +134,7 @@ func (c *PlaceCmd) Run(e *cli.Env) error {
 		p := m.Propose(e.Ctx, choice, progress.Show)
 		progress.Erase()
 		if len(p.Unmet) > 0 {
-			return core.Errorf(core.Refused, "%s No requests were sent.", cli.Line(strings.Join(p.Unmet, " ")))
+			return core.Errorf(core.Refused, "%s No requests were sent.", cli.OneLine(strings.Join(p.Unmet, " ")))
 		}
 		if c.Options != "" {
 			return c.showOptions(e, s, p)
@@ -156,9 +155,9 @@ func (c *PlaceCmd) Run(e *cli.Env) error {
 
 // askHosts sends a proposal's requests. As in the window, one that is refused does not stop the others.
 func (c *PlaceCmd) askHosts(e *cli.Env, s *sqlite.Store, p *cohort.Proposal) (err error) {
-	plan := &phonecall.Plan{Commands: p.Calls()}
+	plan := &phonecall.CohortPlan{Commands: p.Calls()}
 	if c.OwnRooms {
-		if plan, err = phonecall.PlanFor(e.Ctx, s, p); err != nil {
+		if plan, err = phonecall.PlanCohort(e.Ctx, s, p); err != nil {
 			return err
 		}
 	}
@@ -177,8 +176,8 @@ func (c *PlaceCmd) askHosts(e *cli.Env, s *sqlite.Store, p *cohort.Proposal) (er
 		return plan.Refused[0]
 	}
 	plan.DropRefused(p)
-	e.Say("%s %s To see the hosts’ replies, run settlectl calls.", p.Summary(), cli.Line(plan.Outcome("request", "made")))
-	guestcmd.SayWhoToPhone(e, s, command.TaskAnswerRequest)
+	e.Say("%s %s To see the hosts’ replies, run settlectl calls.", p.Summary(), cli.OneLine(plan.Outcome("request", "made")))
+	cli.SayWhoToPhone(e, s, command.TaskAnswerRequest)
 	if err := showProposal(e, p); err != nil || len(plan.Refused) == 0 {
 		return err
 	}
@@ -187,23 +186,23 @@ func (c *PlaceCmd) askHosts(e *cli.Env, s *sqlite.Store, p *cohort.Proposal) (er
 
 func (c *PlaceCmd) choice(e *cli.Env, s *sqlite.Store, m *cohort.Market) (choice cohort.Choice, err error) {
 	choice = cohort.Choice{From: c.From, To: c.To, Org: string(c.Org), WithinKM: c.Within, MaxWeek: c.MaxRent, ExtraRent: c.ExtraRent, Near: map[core.ID]assets.Place{}}
-	if choice.Group, err = guestcmd.StaffGroup(e, c.Group); err != nil {
+	if choice.Group, err = cli.StaffGroup(e, c.Group); err != nil {
 		return choice, err
 	}
 	if !slices.Contains(c.Arrivals, "all") {
-		if choice.Arrivals, err = toPlace(e, s, m, c.Arrivals...); err != nil {
+		if choice.Arrivals, err = findGuestsToPlace(e, s, m, c.Arrivals...); err != nil {
 			return choice, err
 		}
 	}
 	for _, typed := range c.Together {
-		ids, err := toPlace(e, s, m, strings.Split(typed, ",")...)
+		ids, err := findGuestsToPlace(e, s, m, strings.Split(typed, ",")...)
 		if err != nil {
 			return choice, err
 		}
 		choice.Together = append(choice.Together, ids)
 	}
 	for _, typed := range c.Pin {
-		pin, err := pin(e, s, m, typed)
+		pin, err := readPin(e, s, m, typed)
 		if err != nil {
 			return choice, err
 		}
@@ -211,7 +210,7 @@ func (c *PlaceCmd) choice(e *cli.Env, s *sqlite.Store, m *cohort.Market) (choice
 	}
 	for _, typed := range c.Near {
 		who, where, _ := strings.Cut(typed, "=")
-		ids, err := toPlace(e, s, m, who)
+		ids, err := findGuestsToPlace(e, s, m, who)
 		if err != nil {
 			return choice, err
 		}
@@ -222,8 +221,8 @@ func (c *PlaceCmd) choice(e *cli.Env, s *sqlite.Store, m *cohort.Market) (choice
 	return choice, nil
 }
 
-// pin reads ARRIVAL=ROOM or ARRIVAL=ROOM:ARRIVE:LEAVE.
-func pin(e *cli.Env, s *sqlite.Store, m *cohort.Market, typed string) (pin cohort.Pin, _ error) {
+// readPin reads ARRIVAL=ROOM or ARRIVAL=ROOM:ARRIVE:LEAVE.
+func readPin(e *cli.Env, s *sqlite.Store, m *cohort.Market, typed string) (pin cohort.Pin, _ error) {
 	who, which, _ := strings.Cut(typed, "=")
 	which, nights, dated := strings.Cut(which, ":")
 	if dated {
@@ -234,7 +233,7 @@ func pin(e *cli.Env, s *sqlite.Store, m *cohort.Market, typed string) (pin cohor
 			return pin, cli.UsageError{Err: errors.New("--pin needs a first night and a later leaving date, such as ARRIVAL=ROOM:2027-03-03:2027-03-31")}
 		}
 	}
-	ids, err := toPlace(e, s, m, who)
+	ids, err := findGuestsToPlace(e, s, m, who)
 	if err != nil {
 		return pin, err
 	}
@@ -248,8 +247,8 @@ func pin(e *cli.Env, s *sqlite.Store, m *cohort.Market, typed string) (pin cohor
 	return pin, err
 }
 
-// toPlace reads ids of arrivals, and says which of them need no placing.
-func toPlace(e *cli.Env, s *sqlite.Store, m *cohort.Market, typed ...string) (all []core.ID, err error) {
+// findGuestsToPlace reads ids of arrivals, and says which of them need no placing.
+func findGuestsToPlace(e *cli.Env, s *sqlite.Store, m *cohort.Market, typed ...string) (all []core.ID, err error) {
 	for _, t := range typed {
 		id, err := e.Arrival(s, t)
 		if err != nil {
@@ -265,9 +264,9 @@ func toPlace(e *cli.Env, s *sqlite.Store, m *cohort.Market, typed ...string) (al
 		}
 		if !a.Mine {
 			return nil, core.Errorf(core.NotAllowed, "Only a coordinator or a recruitment lead at %s can "+
-				"find a bed for %s.", a.Org, cli.Line(a.Name))
+				"find a bed for %s.", a.Org, cli.OneLine(a.Name))
 		}
-		e.Say("%s has not been included. Either they do not need a bed, or they already have an open request.", cli.Line(a.Name))
+		e.Say("%s has not been included. Either they do not need a bed, or they already have an open request.", cli.OneLine(a.Name))
 	}
 	return all, nil
 }
@@ -277,7 +276,7 @@ func showProposal(e *cli.Env, p *cohort.Proposal) error {
 	var placed, unplaced, helps, dormant [][]string
 	for _, l := range p.Lines {
 		var stays []proposedOut
-		who := []string{cli.Short(l.People[0].Arrival), l.Name()}
+		who := []string{cli.ShortID(l.People[0].Arrival), l.Name()}
 		for _, s := range l.Stays {
 			why, check := strings.TrimSpace(strings.Replace(l.Why, s.Room.Warning, "", 1)), strings.TrimSpace(s.Room.Warning+" "+s.Room.Unapproved)
 			stays, placed = append(stays, proposed(s)), append(placed, slices.Concat(who, stayCells(s), []string{why, check}))
@@ -288,7 +287,7 @@ func showProposal(e *cli.Env, p *cohort.Proposal) error {
 			}
 			if len(l.Without) > 0 {
 				out.Unplaced = append(out.Unplaced, placedOut{Arrival: x.Arrival.String(), Why: l.Why})
-				unplaced = append(unplaced, []string{cli.Short(x.Arrival), x.Name, l.Why})
+				unplaced = append(unplaced, []string{cli.ShortID(x.Arrival), x.Name, l.Why})
 			}
 		}
 	}
@@ -300,7 +299,7 @@ func showProposal(e *cli.Env, p *cohort.Proposal) error {
 	}
 	for _, r := range p.WorthAsking() {
 		out.Dormant = append(out.Dormant, r.ID)
-		dormant = append(dormant, []string{cli.Short(r.ID), r.Title, rooms.StateAt(r.Room, core.InstantOf(e.Time())).Label()})
+		dormant = append(dormant, []string{cli.ShortID(r.ID), r.Title, rooms.StateAt(r.Room, core.InstantOf(e.Time())).Label()})
 	}
 	for _, h := range changes {
 		help, how := helpOf(h)
@@ -309,7 +308,7 @@ func showProposal(e *cli.Env, p *cohort.Proposal) error {
 	return e.Answer(out, func(p *cli.Paper) {
 		section := func(headings string, rows [][]string) {
 			if len(rows) > 0 {
-				p.F("\n")
+				p.Printf("\n")
 				cli.Table(p, headings, rows)
 			}
 		}
@@ -318,7 +317,7 @@ func showProposal(e *cli.Env, p *cohort.Proposal) error {
 		section("SUGGESTED CHANGE|EXTRA PEOPLE PLACED|HOW", helps)
 		section("ROOM|ASK IF IT IS AVAILABLE AGAIN|STATUS", dormant)
 		if len(unplaced) > 0 {
-			p.F("\nTo ask staff for more rooms, run settlectl appeal --out appeal.pdf.\n")
+			p.Printf("\nTo ask staff for more rooms, run settlectl appeal --out appeal.pdf.\n")
 		}
 	})
 }
@@ -338,110 +337,12 @@ func (c *PlaceCmd) showOptions(e *cli.Env, s *sqlite.Store, p *cohort.Proposal) 
 	for _, a := range p.Alternatives(l, bookings.MaxAlternatives) {
 		o := proposed(a.Stay)
 		o.Costs = a.Costs
-		o.Check = cli.Known(a.AskFirst != 0, "Ask the host first about: "+strings.ToLower(strings.Join(a.AskFirst.Labels(), ", "))+".")
+		o.Check = cli.If(a.AskFirst != 0, "Ask the host first about: "+strings.ToLower(strings.Join(a.AskFirst.Labels(), ", "))+".")
 		o.Check = strings.TrimSpace(a.Check + " " + o.Check)
 		out, rows = append(out, o), append(rows, append(stayCells(a.Stay), a.Costs, strings.TrimSpace(a.Room.Warning+" "+o.Check+" "+o.Unapproved)))
 	}
 	if len(out) == 0 {
-		e.Say("No other rooms are available for %s.", cli.Line(l.Name()))
+		e.Say("No other rooms are available for %s.", cli.OneLine(l.Name()))
 	}
-	return e.Answer(cli.List(out), func(p *cli.Paper) { cli.Table(p, stayHeadings+"|EFFECT ON OTHERS|CHECK", rows) })
-}
-
-// CallsCmd follows what place began.
-type CallsCmd struct {
-	Confirm bool     `xor:"act" help:"Confirm all accepted requests, except any that you need to check first."`
-	Stop    []string `xor:"act" placeholder:"all|ARRIVAL" help:"Stop searching for beds for these people, and withdraw unanswered requests."`
-}
-
-type callOut struct {
-	Arrival string             `json:"arrival"`
-	Name    string             `json:"name"`
-	Arrive  core.Date          `json:"arrive"`
-	Leave   core.Date          `json:"leave"`
-	State   bookings.CallState `json:"state"`
-	Booking string             `json:"booking,omitempty"`
-	Room    string             `json:"room,omitempty"`
-	Words   string             `json:"words"`
-	cli.ClearanceOut
-}
-
-// Run confirms or stops where asked to, and lists the calls.
-func (c *CallsCmd) Run(e *cli.Env) error {
-	return e.With(func(s *sqlite.Store, _ command.Me) error {
-		if c.Confirm || len(c.Stop) > 0 {
-			if err := c.act(e, s); err != nil {
-				return err
-			}
-		}
-		calls, err := s.Calls(e.Ctx)
-		if err != nil {
-			return err
-		}
-		var out []callOut
-		var rows [][]string
-		for _, r := range calls {
-			out = append(out, callOut{
-				r.Arrival.String(), r.Name, r.Nights.From, r.Nights.To, r.State, cli.IdText(r.Booking), cli.IdText(r.Room), r.Words,
-				cli.ClearanceOf(r.Clearance),
-			})
-			check := cli.Known(!r.Clearance.Barred(), r.Clearance.Unapproved) // the words already say why it is barred
-			rows = append(rows, []string{cli.Short(r.Arrival), r.Name, r.Nights.From.Short(), cli.Short(r.Booking), r.Words, check})
-		}
-		return e.Answer(cli.List(out), func(p *cli.Paper) {
-			if len(rows) == 0 {
-				p.F("There are no requests to show. To send some, use settlectl place.\n")
-				return
-			}
-			cli.Table(p, "ARRIVAL|NAME|FROM|BOOKING|PROGRESS|CHECK", rows)
-		})
-	})
-}
-
-func (c *CallsCmd) act(e *cli.Env, s *sqlite.Store) error {
-	calls, err := s.Calls(e.Ctx)
-	if err != nil {
-		return err
-	}
-	var batch command.Batch
-	var tally cohort.Tally
-	var cautions caution.List
-	switch {
-	case c.Confirm:
-		batch, cautions = tally.Batch(cohort.Confirmations(calls)), cautionsOfConfirming(calls)
-	case slices.Contains(c.Stop, "all"):
-		batch.Commands = cohort.Stops(calls)
-	default:
-		for _, typed := range c.Stop {
-			id, err := e.Arrival(s, typed)
-			if err != nil {
-				return err
-			}
-			theirs := slices.DeleteFunc(slices.Clone(calls), func(r bookings.CallRow) bool { return !slices.Contains(r.With, id) })
-			batch.Commands = append(append(batch.Commands, bookings.StopCalls{Arrival: id}), cohort.Stops(theirs)...)
-		}
-	}
-	if _, err := e.DoWith(s, batch, cautions); err != nil || !c.Confirm {
-		return err
-	}
-	e.Say("%s", cli.Line(tally.Words("booking", "confirmed")))
-	for _, r := range calls {
-		if r.Check != "" {
-			e.Say("%s: %s To confirm, run: %s", cli.Line(r.Name), r.Check, cli.CommandLine(bookings.ConfirmBooking{Booking: r.Booking}))
-		}
-	}
-	return nil
-}
-
-// cautionsOfConfirming saves checking every booking a second time.
-func cautionsOfConfirming(calls []bookings.CallRow) (all caution.List) {
-	for _, call := range calls {
-		if call.State != bookings.CallAccepted || call.Check != "" {
-			continue
-		}
-		for _, text := range call.Warnings {
-			all = append(all, caution.Caution{Text: text, Guests: call.Name})
-		}
-	}
-	return all
+	return e.Answer(cli.OrEmpty(out), func(p *cli.Paper) { cli.Table(p, stayHeadings+"|EFFECT ON OTHERS|CHECK", rows) })
 }

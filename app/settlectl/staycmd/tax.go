@@ -48,7 +48,7 @@ type taxOut struct {
 
 // Run shows it.
 func (c *TaxCmd) Run(e *cli.Env) error {
-	return e.With(func(s *sqlite.Store, me command.Me) error {
+	return e.WithStore(func(s *sqlite.Store, me command.Me) error {
 		host, err := c.Person(e, s)
 		if err != nil {
 			return err
@@ -68,7 +68,7 @@ func (c *TaxCmd) Run(e *cli.Env) error {
 		for _, y := range years {
 			out = append(out, taxOut{
 				y.Year, y.From.String(), y.To.String(), y.Limit, y.Earned, y.Expected, y.Nights, y.NotedLater, y.CrossesOn.String(),
-				y.Shared, y.ChooseBy().String(), y.OtherEarned, y.OtherExpected, y.OtherNights, cli.List(y.Notes(today)),
+				y.Shared, y.ChooseBy().String(), y.OtherEarned, y.OtherExpected, y.OtherNights, cli.OrEmpty(y.Notes(today)),
 			})
 		}
 		return e.Answer(out, func(p *cli.Paper) {
@@ -83,10 +83,10 @@ func (c *TaxCmd) Run(e *cli.Env) error {
 			cli.Table(p, "TAX YEAR|NIGHTS|EARNED|EXPECTED TOTAL|LIMIT|OVER LIMIT FROM", cells)
 			for _, y := range years {
 				for _, note := range y.Notes(today) {
-					p.F("%s: %s\n", y.Year, note)
+					p.Printf("%s: %s\n", y.Year, note)
 				}
 			}
-			p.F("\n%s\n", strings.Join(nights.TaxNotes(today), "\n"))
+			p.Printf("\n%s\n", strings.Join(nights.TaxNotes(today), "\n"))
 		})
 	})
 }
@@ -96,7 +96,7 @@ func (c *TaxCmd) saveStatement(e *cli.Env, s *sqlite.Store, host core.ID, me com
 	if !ok {
 		return cli.UsageError{Err: errors.New("the file name for --out must end in .pdf or .html")}
 	}
-	income, err := payment.StatementRead(e.Ctx, s, host, me, e.Time())
+	income, err := payment.ReadIncomeStatement(e.Ctx, s, host, me, e.Time())
 	if err != nil {
 		return err
 	}
@@ -119,7 +119,7 @@ func (c *TaxCmd) share(e *cli.Env, s *sqlite.Store, host core.ID) error {
 		}
 	}
 	if c.Home != "" {
-		if do.Home, err = home(e, s, c.Home, host); err != nil {
+		if do.Home, err = findHome(e, s, c.Home, host); err != nil {
 			return err
 		}
 	}

@@ -2,7 +2,6 @@ package staycmd
 
 import (
 	"settle.example/settle/app/settlectl/cli"
-	"settle.example/settle/app/settlectl/safetycmd"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/notice/thanks"
@@ -24,7 +23,7 @@ type thankOut struct {
 
 // Run prints an email of thanks. It sends and saves nothing.
 func (c *ThankCmd) Run(e *cli.Env) error {
-	return e.With(func(s *sqlite.Store, _ command.Me) error {
+	return e.WithStore(func(s *sqlite.Store, _ command.Me) error {
 		draft := c.afterHelp
 		if c.For != "" {
 			draft = c.news
@@ -38,7 +37,7 @@ func (c *ThankCmd) Run(e *cli.Env) error {
 		}
 		out := thankOut{email.To, email.Subject, email.Body, email.Link(), email.Warnings}
 		return e.Answer(out, func(p *cli.Paper) {
-			p.F("To: %s\nSubject: %s\n\n%s\n\nOpen it in your email program: %s\n", out.To, out.Subject, out.Body, out.Mailto)
+			p.Printf("To: %s\nSubject: %s\n\n%s\n\nOpen it in your email program: %s\n", out.To, out.Subject, out.Body, out.Mailto)
 		})
 	})
 }
@@ -56,7 +55,7 @@ func (c *ThankCmd) afterHelp(e *cli.Env, s *sqlite.Store) (thanks.Email, error) 
 }
 
 func (c *ThankCmd) news(e *cli.Env, s *sqlite.Store) (thanks.Email, error) {
-	id, _, err := safetycmd.DataSubject(e, s, c.About)
+	id, _, err := cli.FindAnyone(e, s, c.About)
 	switch {
 	case err != nil:
 		return thanks.Email{}, err

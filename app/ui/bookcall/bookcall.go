@@ -24,9 +24,9 @@ import (
 
 // Data is what the dialogs read.
 type Data interface {
-	savefile.Source
+	savefile.AgreementSource
 	phonecall.Source
-	forms.Data
+	forms.PickupData
 	Arrivals(ctx context.Context, f guests.ArrivalFilter) ([]guests.ArrivalRow, error)
 }
 
@@ -69,7 +69,7 @@ func (s *booking) load(then func()) {
 		waiting.Org = me.Org
 	}
 	read := func(ctx context.Context) (records, error) { return s.read(ctx, waiting) }
-	ui.DeskworkLoad(s.desk, &s.latest, read, func(r records) {
+	ui.LoadOrFail(s.desk, &s.latest, read, func(r records) {
 		s.records = r
 		then()
 	})
@@ -125,7 +125,7 @@ func readHost(ctx context.Context, data caution.Source, room *core.Room) (host *
 }
 
 func (s *booking) finds(codes rooms.Findings, nights core.Range) bool {
-	placement := bookings.RoomDetailPlacement(&s.d, nights, core.InstantOf(s.desk.Now()))
+	placement := bookings.PlacementIn(&s.d, nights, core.InstantOf(s.desk.Now()))
 	return nights.Valid() && placement.Check(codes) != 0
 }
 
@@ -156,7 +156,7 @@ func (s *booking) read(ctx context.Context, waiting guests.ArrivalFilter) (r rec
 	if r.d, err = s.data.RoomDetail(ctx, s.room); err != nil {
 		return r, err
 	}
-	if r.warnings, err = standing.WarningsRead(ctx, s.data, caution.OfRoom(s.room)); err != nil {
+	if r.warnings, err = standing.ReadWarnings(ctx, s.data, caution.OfRoom(s.room)); err != nil {
 		return r, err
 	}
 	if r.host, err = readHost(ctx, s.data, &r.d.Room); err != nil {

@@ -129,8 +129,8 @@ const requestWaits = "The request has been saved. You can record their answer on
 
 // withNotice passes on the request or news, if a lead still has to deliver it.
 func (c *call) withNotice(id core.ID, then func(*notice.Notice)) {
-	read := func(ctx context.Context) (*notice.Notice, error) { return phonecall.Open(ctx, c.source, id) }
-	ui.DeskworkLoad(c.desk, &c.latest, read, func(n *notice.Notice) {
+	read := func(ctx context.Context) (*notice.Notice, error) { return phonecall.OpenNotice(ctx, c.source, id) }
+	ui.LoadOrFail(c.desk, &c.latest, read, func(n *notice.Notice) {
 		if n != nil && n.NeedsCall() {
 			then(n)
 		}

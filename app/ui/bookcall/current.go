@@ -37,9 +37,9 @@ func (h *hostCall) alreadyHere() fyne.CanvasObject {
 	guest := h.s.arrival
 	button := quiet("They have already moved in", func() {
 		h.close()
-		h.s.reopen(guest.Arrival, listing.For(*guest).Dates)
+		h.s.reopen(guest.Arrival, listing.StayFor(*guest).Dates)
 	})
-	button.Hidden = guest == nil || !guest.Booking.IsZero() || guest.BedArranged || !h.s.hasBegun(listing.For(*guest).Dates)
+	button.Hidden = guest == nil || !guest.Booking.IsZero() || guest.BedArranged || !h.s.hasBegun(listing.StayFor(*guest).Dates)
 	return button
 }
 

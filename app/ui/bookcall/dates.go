@@ -21,7 +21,7 @@ import (
 type datesCall struct {
 	*call
 	*phonecall.Dates
-	chosen  phonecall.Choice
+	chosen  phonecall.DatesChoice
 	refused bool
 }
 
@@ -106,7 +106,7 @@ func (c *datesCall) choices(yes *xwidget.Button) fyne.CanvasObject {
 	return xwidget.Named("New dates", group)
 }
 
-func (c *datesCall) choose(choice phonecall.Choice, yes *xwidget.Button) {
+func (c *datesCall) choose(choice phonecall.DatesChoice, yes *xwidget.Button) {
 	c.chosen, c.shown = choice, choice.Warnings
 	c.showScript(choice.Warnings, choice.Script)
 	switch {
@@ -137,7 +137,7 @@ func (c *datesCall) sayOutcome() {
 	read := func(ctx context.Context) (bookings.BookingDetail, error) {
 		return c.source.BookingDetail(ctx, c.Host.ID)
 	}
-	ui.DeskworkLoad(c.desk, &c.latest, read, func(b bookings.BookingDetail) {
+	ui.LoadOrFail(c.desk, &c.latest, read, func(b bookings.BookingDetail) {
 		words := "The booking is from " + b.Dates.String() + ", and " + c.who + " has been told."
 		if b.Fold.AwaitsCalendar() {
 			words = "Their answer has been saved. The dates will change when the computer that manages the room’s calendar connects."
@@ -151,7 +151,7 @@ func (c *datesCall) refuse() {
 	if c.busy {
 		return
 	}
-	c.Choices = slices.DeleteFunc(c.Choices, func(choice phonecall.Choice) bool { return choice.Label == c.chosen.Label })
+	c.Choices = slices.DeleteFunc(c.Choices, func(choice phonecall.DatesChoice) bool { return choice.Label == c.chosen.Label })
 	if !c.refused {
 		RecordTerms(c.desk, c.source, c.Host.ID, c.Host.Lands, func() {})
 	}
@@ -187,7 +187,7 @@ func RecordTerms(desk ui.Desk, source notice.Source, booking core.ID, lands core
 	read := func(ctx context.Context) (bookings.RecordNotices, error) {
 		return phonecall.ToldTerms(ctx, source, booking, lands, now)
 	}
-	ui.DeskworkLoad(desk, new(ui.Latest), read, func(told bookings.RecordNotices) {
+	ui.LoadOrFail(desk, new(ui.Latest), read, func(told bookings.RecordNotices) {
 		desk.Act(told, "", func(command.Receipt) { then() })
 	})
 }

@@ -98,7 +98,7 @@ func (h *hostCall) showTerms(q phonecall.Question) {
 	q.Notice.OnlyRoom = true // the subtitle names it
 	h.showQuestion(&q.Notice, q.Cautions)
 	if q.First.Told != nil {
-		first := xwidget.NewBanner(xwidget.BannerWarning, "Tell the host first", notice.CheckSafe+"\n"+q.First.Say)
+		first := xwidget.NewBanner(xwidget.BannerWarning, "Tell the host first", notice.CheckSafeToTell+"\n"+q.First.Say)
 		h.script.Objects = slices.Insert(h.script.Objects, 0, fyne.CanvasObject(first))
 	}
 	if h.form.isShortNotice() {
@@ -135,13 +135,13 @@ func (h *hostCall) label() {
 }
 
 // send saves the command that goes with the form's request.
-func (h *hostCall) send(theCommand func(bookings.RequestBooking) command.Command, then func(core.ID)) {
+func (h *hostCall) send(commandFor func(bookings.RequestBooking) command.Command, then func(core.ID)) {
 	request, ok := h.form.command()
 	if !ok {
 		refresh(h.desk, h.content)
 		return
 	}
-	h.save(theCommand(request), notSaved, func(r command.Receipt) {
+	h.save(commandFor(request), notSaved, func(r command.Receipt) {
 		h.page = ui.ToID(ui.PageBooking, r.Began[0])
 		h.s.finish(r)
 		then(r.Began[0])

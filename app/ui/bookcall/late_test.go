@@ -26,8 +26,8 @@ func (o *office) whoPays(booking core.ID) payment.Stay {
 	return pay
 }
 
-func (o *office) previewExtension() phonecall.Preview {
-	p, err := phonecall.LoadAssumingArrival(o.T.Context(), o.helen.Store, o.extension(), o.whoPays(o.booking))
+func (o *office) previewExtension() phonecall.CorrectionPreview {
+	p, err := phonecall.PreviewAssumingArrival(o.T.Context(), o.helen.Store, o.extension(), o.whoPays(o.booking))
 	expect.NoError(o.T, err)
 	return p
 }
@@ -86,7 +86,7 @@ func TestKeptDatesCanBeExtendedBeforeTheGuestLands(t *testing.T) {
 func TestAnExtensionShowsTheGuestsShareBeforeHerArrivalIsRecorded(t *testing.T) {
 	o := bookedOffice(t)
 	o.Now = core.LandingOn(o.stay.Dates.From + 8).Time()
-	_, err := phonecall.Load(t.Context(), o.helen.Store, o.extension(), o.whoPays(o.booking))
+	_, err := phonecall.PreviewCorrection(t.Context(), o.helen.Store, o.extension(), o.whoPays(o.booking))
 	expect.Contains(t, core.Sentence(err), "record their arrival first")
 	notes := fmt.Sprint(o.previewExtension().Notes)
 	expect.Contains(t, notes, "rises from £0 to £180")

@@ -121,7 +121,7 @@ func (o *office) state(booking core.ID) core.BookingState {
 }
 
 func (o *office) callAbout(id core.ID) *notice.Notice {
-	n, err := phonecall.Open(o.T.Context(), o.helen, id)
+	n, err := phonecall.OpenNotice(o.T.Context(), o.helen, id)
 	expect.NoError(o.T, err)
 	return n
 }

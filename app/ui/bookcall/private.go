@@ -41,12 +41,12 @@ func (s *booking) openPrivateCall() {
 
 // privateCautions includes those about the host, because marking a bed as arranged checks nothing.
 func (s *booking) privateCautions(nights core.Range) []string {
-	placement := bookings.RoomDetailPlacement(&s.d, nights, core.InstantOf(s.desk.Now()), s.arrival)
+	placement := bookings.PlacementIn(&s.d, nights, core.InstantOf(s.desk.Now()), s.arrival)
 	placement.Party.Locate(s.desk.Reference())
-	found := placement.Check(rooms.All &^ rooms.Listing)
+	found := placement.Check(rooms.AllFindings &^ rooms.ListingFindings)
 	all := slices.Concat(placement.Cautions(found), s.warnings.List().Warnings().Sentences(caution.Read))
 	all = append(all, s.d.Clearance.Warning(), rooms.TenancyWarning(&s.d.Room, s.today()), s.d.Facts.Lacks().Warning())
-	if found.Has(rooms.Calendar | rooms.HomeFull) {
+	if found.Has(rooms.CalendarFindings | rooms.HomeFull) {
 		all = append(all, "Some of these nights are not available.")
 	}
 	return slices.DeleteFunc(all, func(text string) bool { return text == "" })

@@ -88,9 +88,9 @@ func newRequest(s *booking) *request {
 func (f *request) readNotes() {
 	c, _ := f.value()
 	read := func(ctx context.Context) (caution.Warnings, error) {
-		return standing.WarningsRead(ctx, f.s.data, caution.OfChoice(c.Arrivals, c.Room))
+		return standing.ReadWarnings(ctx, f.s.data, caution.OfChoice(c.Arrivals, c.Room))
 	}
-	ui.DeskworkLoad(f.s.desk, &f.latest, read, func(w caution.Warnings) {
+	ui.LoadOrFail(f.s.desk, &f.latest, read, func(w caution.Warnings) {
 		f.notes.Objects = []fyne.CanvasObject{standing.Notes(w.Notes)}
 		f.notes.Hidden = len(w.Notes) == 0
 		f.refresh()
@@ -111,19 +111,19 @@ func (f *request) showCost() {
 	if f.s.isOwnRoom() {
 		f.total.Content = "This is the trust’s own room, so only send a request if a colleague needs to agree."
 		if f.s.d.Room.Keeper != f.s.desk.Me().Device {
-			f.total.Content += " " + phonecall.Waits
+			f.total.Content += " " + phonecall.OwnRoomWaits
 		}
 	}
 	nights := core.Range{From: f.s.today(), To: f.s.today()}
 	if err == nil && !from.IsZero() {
 		nights = core.Range{From: ui.DateOf(from), To: ui.DateOf(to)}
 	}
-	placement := bookings.RoomDetailPlacement(&f.s.d, nights, core.InstantOf(f.s.desk.Now()), f.guests()...)
+	placement := bookings.PlacementIn(&f.s.d, nights, core.InstantOf(f.s.desk.Now()), f.guests()...)
 	placement.Party.Locate(f.s.desk.Reference())
-	found := placement.Check(rooms.All &^ rooms.Listing)
+	found := placement.Check(rooms.AllFindings &^ rooms.ListingFindings)
 	switch {
 	case err != nil || from.IsZero():
-	case found.Has(rooms.Calendar | rooms.HomeFull):
+	case found.Has(rooms.CalendarFindings | rooms.HomeFull):
 		f.total.Content = "Some of these nights are not available. Select different dates."
 	case f.s.hasBegun(nights):
 		f.total.Content, found = f.s.begunWords(nights), found&^rooms.TooSoon
@@ -189,16 +189,16 @@ func (f *request) send(book bool) bool {
 	if first := f.people[0]; first.Value() != "" {
 		names = first.Options[first.Selected].Label
 	}
-	var theCommand command.Command = c
+	var cmd command.Command = c
 	toast := "You have requested “" + f.s.name() + "” for " + names + "."
 	switch {
 	case book && c.Instead.IsZero():
-		theCommand, toast = bookings.BookOwnRoom{Room: c.Room, Request: c}, ""
+		cmd, toast = bookings.BookOwnRoom{Room: c.Room, Request: c}, ""
 	case !f.sooner.Hidden && !c.ShortNotice: // the request is refused, and says why
 	case book: // this stops at accepted if the old host would see it
-		theCommand, toast = bookings.BookByPhone{Request: &c}, ""
+		cmd, toast = bookings.BookByPhone{Request: &c}, ""
 	}
-	shown := caution.Shown(theCommand, slices.Concat(f.ofRoom, f.ofGuests)...)
+	shown := caution.Shown(cmd, slices.Concat(f.ofRoom, f.ofGuests)...)
 	f.s.desk.Try(shown, toast, func(r command.Receipt) {
 		f.sending = false
 		f.close()
@@ -246,10 +246,10 @@ func (s *booking) sayIfBooked(r command.Receipt) {
 	read := func(ctx context.Context) (phonecall.Result, error) {
 		return phonecall.AfterHost(ctx, s.data, r.Began[0], "")
 	}
-	ui.DeskworkLoad(s.desk, &s.latest, read, func(result phonecall.Result) {
+	ui.LoadOrFail(s.desk, &s.latest, read, func(result phonecall.Result) {
 		words := "” is booked."
 		if result.State != phonecall.Booked {
-			words = "” is not booked yet. " + phonecall.Waits
+			words = "” is not booked yet. " + phonecall.OwnRoomWaits
 		}
 		s.desk.Toast("“"+s.name()+words, nil)
 		ui.Finished(s.desk)

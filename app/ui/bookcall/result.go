@@ -71,10 +71,10 @@ func (c *call) nextForGuest() fyne.CanvasObject {
 		return next
 	}
 	name := givenName(g.Name, "the guest")
-	pickup := forms.Dialog{Arrival: g.Arrival, Saved: next.Hide, FindVolunteer: func() {
+	pickup := forms.Pickup{Arrival: g.Arrival, Saved: next.Hide, FindVolunteer: func() {
 		c.desk.Go(ui.FindVolunteer(match.Need{Arrival: g.Arrival, Kind: core.OfferPickup}))
 	}}
-	meet := quiet(forms.PickupformLabel, func() { pickup.Open(c.desk, c.source) })
+	meet := quiet(forms.PickupLabel, func() { pickup.Open(c.desk, c.source) })
 	next.Objects = nextFor(name, meet)
 	return next
 }
@@ -89,7 +89,7 @@ func nextFor(guest string, button fyne.CanvasObject) []fyne.CanvasObject {
 // emailDetails leaves the call open, because no email has the guest's number.
 func (c *call) emailDetails(n *notice.Notice) {
 	now := c.desk.Now()
-	ui.Emails(c.desk, n.ID.String(), func(ctx context.Context, folder string, _ func(int, int)) error {
+	ui.SaveEmails(c.desk, n.ID.String(), func(ctx context.Context, folder string, _ func(int, int)) error {
 		return SaveEmails(ctx, c.desk, c.source, folder, []notice.Notice{*n}, now)
 	}, func(saved ui.Outbox) {
 		c.script.Objects = []fyne.CanvasObject{saved.Banner(c.desk, n.Draft(c.now()).Caution()), Script(n.ScriptAfterYes(c.now()))}
@@ -98,13 +98,13 @@ func (c *call) emailDetails(n *notice.Notice) {
 }
 
 // SaveEmails writes the drafts for some calls, with any lodger agreements. It must not be called on the UI goroutine.
-func SaveEmails(ctx context.Context, desk ui.Desk, data savefile.Source, folder string, calls []notice.Notice, now time.Time) error {
-	all, agreements, err := savefile.WithAgreements(ctx, data, calls, now)
+func SaveEmails(ctx context.Context, desk ui.Desk, data savefile.AgreementSource, folder string, calls []notice.Notice, now time.Time) error {
+	all, agreements, err := savefile.DraftsWithAgreements(ctx, data, calls, now)
 	if err != nil {
 		return err
 	}
 	if err := desk.RecordExport(ctx, accesslog.Of(accesslog.DraftEmails, len(all))); err != nil {
 		return err
 	}
-	return savefile.Save(ctx, folder, all, agreements...)
+	return savefile.WriteDrafts(ctx, folder, all, agreements...)
 }

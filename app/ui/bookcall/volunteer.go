@@ -20,7 +20,7 @@ func Volunteer(desk ui.Desk, data Data, pairing core.ID, otherwise func()) {
 	read := func(ctx context.Context) (*phonecall.Question, error) {
 		return phonecall.AskVolunteer(ctx, data, pairing)
 	}
-	ui.DeskworkLoad(desk, new(ui.Latest), read, func(q *phonecall.Question) {
+	ui.LoadOrFail(desk, new(ui.Latest), read, func(q *phonecall.Question) {
 		if q == nil || !phonecall.IsUsual(q.Notice.Agreement, desk.Me().Person) {
 			otherwise()
 			return

@@ -56,14 +56,14 @@ func HostOptions(hosts []Host, org string) (options []xwidget.Option) {
 }
 
 // SaveTaxStatement asks where to save a host's statement of income, and writes it. A zero host is the user.
-func SaveTaxStatement(desk ui.Desk, source payment.StatementSource, host core.ID) {
+func SaveTaxStatement(desk ui.Desk, source payment.IncomeSource, host core.ID) {
 	me, now, export := desk.Me(), desk.Now(), accesslog.About(accesslog.Income, host, desk.Me().Person)
-	file := ui.File{
+	file := ui.FileToSave{
 		Title: "Save the income statement", Name: "income-statement-" + core.DateOf(now).String() + ".pdf",
 		What: "The statement", Advice: "Keep it private.",
 	}
 	file.Save(desk, func(ctx context.Context, path string) error {
-		income, err := payment.StatementRead(ctx, source, host, me, now)
+		income, err := payment.ReadIncomeStatement(ctx, source, host, me, now)
 		if err != nil {
 			return err
 		}

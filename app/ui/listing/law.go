@@ -9,8 +9,8 @@ import (
 	"settle.example/settle/marketplace/rooms"
 )
 
-// Notes shows what the law says, each note under its heading.
-func Notes(notes ...rooms.LawNote) *fyne.Container {
+// LawNotes shows what the law says, each note under its heading.
+func LawNotes(notes ...rooms.LawNote) *fyne.Container {
 	box := xwidget.VBox(look.Space16)
 	for _, n := range notes {
 		box.Add(xwidget.VBox(2, xwidget.NewText(xwidget.Strong, n.Title), xwidget.NewText(xwidget.Body, n.Text)))
@@ -33,7 +33,7 @@ func Law(summary string, today core.Date, rules ...string) fyne.CanvasObject {
 
 // Dated adds a warning under a page's legal information once it may be out of date.
 func Dated(law *fyne.Container, today core.Date) *fyne.Container {
-	if note := rooms.StaleNote(today); note != "" {
+	if note := rooms.StaleRuleNote(today); note != "" {
 		law.Add(xwidget.NewText(xwidget.Muted, note))
 	}
 	return law

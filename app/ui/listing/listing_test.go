@@ -126,7 +126,7 @@ func TestDecodeMakesPhotosSmall(t *testing.T) {
 		{"no bound", 64, 32, 0, image.Pt(64, 32)},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
-			img, err := listing.Decode(stored(t, tc.w, tc.h), tc.largest)
+			img, err := listing.DecodePhoto(stored(t, tc.w, tc.h), tc.largest)
 			if err != nil || img.Bounds().Size() != tc.want {
 				t.Fatalf("got %v and %v, want %v", img, err, tc.want)
 			}
@@ -143,7 +143,7 @@ func TestDecodeRefusesWhatIsNoPhoto(t *testing.T) {
 		"nothing": nil, "letters": []byte("hello"), "a PNG": asPNG.Bytes(), "too wide": stored(t, 5000, 2), "cut short": stored(t, 64, 64)[:200], "too long": make([]byte, 9<<20),
 	} {
 		t.Run(name, func(t *testing.T) {
-			if _, err := listing.Decode(b, 100); !errors.Is(err, core.ErrDamaged) {
+			if _, err := listing.DecodePhoto(b, 100); !errors.Is(err, core.ErrDamaged) {
 				t.Errorf("got %v", err)
 			}
 		})
@@ -154,7 +154,7 @@ func FuzzDecode(f *testing.F) {
 	f.Add(stored(f, 8, 8))
 	f.Add([]byte{0xff, 0xd8, 0xff})
 	f.Fuzz(func(t *testing.T, b []byte) {
-		img, err := listing.Decode(b, 50)
+		img, err := listing.DecodePhoto(b, 50)
 		if err == nil && (img.Bounds().Dx() > 50 || img.Bounds().Dy() > 50) {
 			t.Errorf("an image of %v came out", img.Bounds())
 		}
@@ -195,7 +195,7 @@ func TestAnEarlyLandingKeepsItsLastNight(t *testing.T) {
 	day := core.NewDate(2026, 12, 7)
 	for hour, want := range map[int]core.Range{3: {From: day - 1, To: day + 27}, 5: {From: day - 1, To: day + 28}, 6: {From: day, To: day + 28}} {
 		lands := core.InstantOf(time.Date(2026, 12, 7, hour, 45, 0, 0, time.UTC))
-		expect.Equal(t, listing.For(guests.ArrivalRow{At: lands, Nights: 28}).Dates, want, hour)
+		expect.Equal(t, listing.StayFor(guests.ArrivalRow{At: lands, Nights: 28}).Dates, want, hour)
 	}
 }
 

@@ -39,7 +39,7 @@ func Photos(w *ui.Work, capacity int, get GetPhoto) *xwidget.Photos {
 		if err != nil {
 			return nil, err
 		}
-		return Decode(stored, largest)
+		return DecodePhoto(stored, largest)
 	}
 	return xwidget.NewPhotos(capacity, load, func(f func()) { w.Start(func(context.Context) { f() }) })
 }
@@ -62,9 +62,9 @@ func photoID(key string) (core.BlobID, error) {
 	return id, nil
 }
 
-// Decode reads a stored photo and makes it no larger than largest pixels on a side. It returns [core.ErrDamaged]
+// DecodePhoto reads a stored photo and makes it no larger than largest pixels on a side. It returns [core.ErrDamaged]
 // for bytes that are no photo of Settle's: JPEG, and not too large.
-func Decode(stored []byte, largest int) (image.Image, error) {
+func DecodePhoto(stored []byte, largest int) (image.Image, error) {
 	damaged := func(err error) error {
 		return &core.Error{Code: core.Damaged, Message: "This photo is damaged and cannot be shown.", Err: err}
 	}

@@ -41,9 +41,9 @@ func (s Stay) On(r ui.Route) ui.Route {
 // Whole reports whether both dates are set and span at least one night.
 func (s Stay) Whole() bool { return s.Dates.Valid() }
 
-// For returns the stay that an arrival needs: from the day on which they land for as many nights as they want, near
+// StayFor returns the stay that an arrival needs: from the day on which they land for as many nights as they want, near
 // where they will work, or else near where they land.
-func For(a guests.ArrivalRow) Stay {
+func StayFor(a guests.ArrivalRow) Stay {
 	s := Stay{Arrival: a.Arrival, Near: a.Site}
 	if s.Near == "" {
 		s.Near = a.Airport
@@ -54,9 +54,9 @@ func For(a guests.ArrivalRow) Stay {
 	return s
 }
 
-// StillNeeded is [For] without the nights that have passed.
+// StillNeeded is [StayFor] without the nights that have passed.
 func StillNeeded(a guests.ArrivalRow, now time.Time) Stay {
-	s := For(a)
+	s := StayFor(a)
 	if s.Whole() {
 		s.Dates = (&command.Gap{Nights: s.Dates}).Ahead(core.DateOf(now))
 	}

@@ -9,7 +9,9 @@ import (
 	"settle.example/settle/assets"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/query"
 	"settle.example/settle/marketplace/rooms"
 )
 
@@ -34,7 +36,7 @@ func PriceNote(week, average core.Pence) (string, look.Tone) {
 func Whereabouts(h *bookings.RoomHit) string {
 	where := h.Outcode
 	if h.DistanceKM >= 0 && h.Trip.By == "" {
-		where = rooms.CommuteOrigin{Outcode: h.Outcode, Lat: h.Cell.Lat, Lon: h.Cell.Lon}.Away(h.DistanceKM)
+		where = rooms.TripOrigin{Outcode: h.Outcode, Lat: h.Cell.Lat, Lon: h.Cell.Lon}.Away(h.DistanceKM)
 	}
 	if h.Trip.To == "" {
 		return where
@@ -114,7 +116,16 @@ func Dates(r core.Range) string {
 // CapNote explains a room's cap. source is the policy's, and applies to an average without a base rate.
 func CapNote(basis string, area core.CapArea, source string, today core.Date) string {
 	if area.Base > 0 {
-		source = fmt.Sprintf("%d%% of rents in the area were below %s at that time. %s", area.Percentile, area.Base.Week(), rooms.StaleNote(today, "average_age"))
+		source = fmt.Sprintf("%d%% of rents in the area were below %s at that time. %s", area.Percentile, area.Base.Week(), rooms.StaleRuleNote(today, "average_age"))
 	}
 	return strings.TrimSpace("The cap is " + basis + ". " + source)
+}
+
+// KeptBy says which computer keeps a room's calendar and when it was last heard of.
+func KeptBy(k command.KeeperRow, now core.Instant) string {
+	words := "This room’s calendar is managed by " + k.Label() + "."
+	if !k.Here && !k.Revoked && !k.SeenHidden {
+		words += " " + query.ComputerRow{Seen: k.Seen, Linked: k.Linked}.SeenAt(now) + "."
+	}
+	return words
 }

@@ -1,10 +1,13 @@
 package parts
 
 import (
+	"strings"
+
 	"fyne.io/fyne/v2"
 
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/marketplace/payment"
 )
 
 // Fact is a labelled value. One with no value is left out, and a layout with no facts is nil.
@@ -89,4 +92,16 @@ func (f Fact) value(style xwidget.TextStyle) fyne.CanvasObject {
 		return xwidget.NewLink(f.Value, f.Open)
 	}
 	return xwidget.NewText(style, f.Value)
+}
+
+// FactsOfTerms turns a stay's rows into facts, with the words that its emails use.
+func FactsOfTerms(rows ...payment.Row) (facts []Fact) {
+	for _, row := range rows {
+		detail := row.Detail
+		if row.Note != "" {
+			detail = strings.TrimPrefix(detail+". "+row.Note, ". ")
+		}
+		facts = append(facts, Fact{Label: row.Label, Value: row.Value, Detail: detail})
+	}
+	return facts
 }

@@ -133,7 +133,7 @@ func (c Conflict) room(desk ui.Desk, h bookings.RoomHit, best bool) fyne.CanvasO
 	words := xwidget.VBox(2, xwidget.Flow(look.Space8, title...),
 		xwidget.NewText(xwidget.Muted, h.Trip.Label()+" · "+h.Outcode),
 		xwidget.NewText(xwidget.Body, h.Week.Week()+", "+core.Rent(h.Week, left.Nights()).String()+" in total. "+c.costs(h)))
-	AddTo(words, h.Findings)
+	AddFitTags(words, h.Findings)
 	parts := []fyne.CanvasObject{xwidget.Grow(words)}
 	if c.Guest(desk.Me()) && !h.Findings.Has(rooms.Traceable) { // the room's own page explains that risk first
 		ask := ui.CompactButton(xwidget.Secondary, "Request room", func() { c.Ask(desk, h) })

@@ -4,8 +4,8 @@ import (
 	"context"
 	"testing"
 
+	"settle.example/settle/app/screen/smallscheme"
 	"settle.example/settle/app/ui"
-	"settle.example/settle/app/ui/smallscheme"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"

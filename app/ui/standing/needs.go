@@ -3,7 +3,9 @@ package standing
 import (
 	"time"
 
+	"settle.example/settle/app/look"
 	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/arrivals/travel"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/guests"
@@ -21,7 +23,7 @@ func BedOf(r *guests.ArrivalRow, now time.Time) arrivals.Provided {
 	isStillToFly := r.At.Date() >= today && (r.Airport != "" || !core.MayLackTime(r.At)) // a first working day has neither
 	switch g := r.BedGap; {
 	case g.Kind != 0 && (g.Kind != core.GapBed || r.BedState != core.StateRequested):
-		return arrivals.GapProvided(g)
+		return arrivals.ProvidedFor(g)
 	case r.Closed:
 		return closedArrival
 	case booked && r.BedState == core.StateConfirmed && !r.BedFrom.IsZero() && r.BedFrom < today && !isStillToFly:
@@ -37,7 +39,7 @@ func BedOf(r *guests.ArrivalRow, now time.Time) arrivals.Provided {
 	case r.At.Date() < today:
 		return arrivals.Provided{State: arrivals.ProvisionNotNeeded, Label: "None recorded"}
 	}
-	return arrivals.GapProvided(command.Gap{Kind: core.GapBed, All: true})
+	return arrivals.ProvidedFor(command.Gap{Kind: core.GapBed, All: true})
 }
 
 // PickupOf returns the state of an arrival's pickup, in the words that Gaps uses.
@@ -45,7 +47,7 @@ func PickupOf(r *guests.ArrivalRow, now time.Time) arrivals.Provided {
 	livesHere := r.Route == core.RouteDomestic || r.Airport == "" && r.Route > core.RouteInternational
 	switch {
 	case r.PickupGap.Kind != 0:
-		return arrivals.GapProvided(r.PickupGap)
+		return arrivals.ProvidedFor(r.PickupGap)
 	case r.Closed:
 		return closedArrival
 	case r.HasPickup && r.Pickup != core.PairingAsked:
@@ -61,5 +63,19 @@ func PickupOf(r *guests.ArrivalRow, now time.Time) arrivals.Provided {
 	case r.Airport == "":
 		return arrivals.Provided{State: arrivals.ProvisionNotNeeded, Label: "No airport"}
 	}
-	return arrivals.GapProvided(command.Gap{Kind: core.GapPickup})
+	return arrivals.ProvidedFor(command.Gap{Kind: core.GapPickup})
+}
+
+// InNeedPeriod is the period of Gaps that lists only the people who need something now.
+const InNeedPeriod = "now"
+
+// TravelTag returns whether someone is ready to travel. The text is empty if the check does not apply.
+func TravelTag(c travel.Check) (look.Tone, string) {
+	switch {
+	case !c.Applies:
+		return look.Neutral, ""
+	case c.IsReady():
+		return look.Success, travel.Ready
+	}
+	return look.Warning, travel.NotReady
 }

@@ -74,7 +74,7 @@ func TestNextSaysWhoHasToDoWhat(t *testing.T) {
 		{"over", row(core.StateCompleted, core.SideHost, -9, -1, 0), "", look.Neutral},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			got, tone := standing.Next(c.row, now)
+			got, tone := standing.NextStep(c.row, now)
 			if got != c.want || tone != c.tone {
 				t.Errorf("got %q, %v; want %q, %v", got, tone, c.want, c.tone)
 			}

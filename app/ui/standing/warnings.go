@@ -14,18 +14,18 @@ import (
 	"settle.example/settle/marketplace/safety"
 )
 
-// WarningsTag marks a room or volunteer in a list.
-const WarningsTag = "Has a warning"
+// WarningLabel marks a room or volunteer in a list.
+const WarningLabel = "Has a warning"
 
-// WarningsRead must not be called on the UI goroutine.
-func WarningsRead(ctx context.Context, data caution.Source, about caution.Subject) (caution.Warnings, error) {
+// ReadWarnings must not be called on the UI goroutine.
+func ReadWarnings(ctx context.Context, data caution.Source, about caution.Subject) (caution.Warnings, error) {
 	return safety.Read(ctx, data, caution.About, about)
 }
 
-// Banners returns the warnings for the page of a record.
-func Banners(desk ui.Desk, w caution.Warnings, record core.ID) (all []fyne.CanvasObject) {
+// WarningBanners returns the warnings for the page of a record.
+func WarningBanners(desk ui.Desk, w caution.Warnings, record core.ID) (all []fyne.CanvasObject) {
 	for _, x := range w.Open {
-		all = append(all, xwidget.NewBanner(xwidget.BannerWarning, x.Title, x.Detail, action(desk, x, record)))
+		all = append(all, xwidget.NewBanner(xwidget.BannerWarning, x.Title, x.Detail, warningAction(desk, x, record)))
 	}
 	if len(w.Notes) > 0 {
 		all = append(all, Notes(w.Notes))
@@ -42,14 +42,14 @@ func Notes(notes []string) fyne.CanvasObject {
 
 // NotesBefore reads the notes about the people in a command, as paragraphs to add to the question that leads to it.
 func NotesBefore(desk ui.Desk, data caution.Source, latest *ui.Latest, command command.Command, ask func(paragraphs string)) {
-	ui.DeskworkLoad(desk, latest, func(ctx context.Context) (string, error) {
+	ui.LoadOrFail(desk, latest, func(ctx context.Context) (string, error) {
 		paragraphs := append([]string{""}, caution.Load(ctx, data, command).Notes()...)
 		return strings.Join(paragraphs, "\n\n"), nil
 	}, ask)
 }
 
-// action only offers to follow answers up on a page that is about that stay.
-func action(desk ui.Desk, x safety.Warning, record core.ID) fyne.CanvasObject {
+// warningAction only offers to follow answers up on a page that is about that stay.
+func warningAction(desk ui.Desk, x safety.Warning, record core.ID) fyne.CanvasObject {
 	view := func(label string, page ui.Page, id core.ID) fyne.CanvasObject {
 		return ui.CompactButton(xwidget.Secondary, label, func() { desk.Go(ui.ToID(page, id)) })
 	}

@@ -10,15 +10,15 @@ import (
 // NoFolder adds what the window adds to a store, for a computer that has no shared folder.
 type NoFolder struct{}
 
-// SharedFolder implements [forms.FolderformSource].
-func (NoFolder) SharedFolder(context.Context) (forms.State, error) {
-	return forms.State{}, nil
+// SharedFolder implements [forms.FolderSource].
+func (NoFolder) SharedFolder(context.Context) (forms.FolderState, error) {
+	return forms.FolderState{}, nil
 }
 
-// UseFolder implements [forms.FolderformSource].
+// UseFolder implements [forms.FolderSource].
 func (NoFolder) UseFolder(context.Context, string, bool) (string, error) {
 	return "", errors.ErrUnsupported
 }
 
-// StopFolder implements [forms.FolderformSource].
+// StopFolder implements [forms.FolderSource].
 func (NoFolder) StopFolder(context.Context) error { return nil }

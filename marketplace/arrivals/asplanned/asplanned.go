@@ -22,7 +22,7 @@ import (
 
 // Source is what the package reads. The store is one.
 type Source interface {
-	probable.ProbableSource
+	probable.Source
 	WithView(ctx context.Context, read func(command.View) error) error
 	MayHaveUndecidedStays(context.Context) (bool, error)
 	ArrivalDetail(context.Context, core.ID) (arrivals.ArrivalDetail, error)
@@ -80,7 +80,7 @@ func Due(ctx context.Context, src Source, kind Kind, only []core.ID, now core.In
 }
 
 // Uncounted is [Due] for the arrivals whose past nights are missing from a report.
-func Uncounted(ctx context.Context, src Source, f nights.NightsFilter, now core.Instant) ([]Event, error) {
+func Uncounted(ctx context.Context, src Source, f nights.Filter, now core.Instant) ([]Event, error) {
 	rows, err := src.Bookings(ctx, bookings.BookingFilter{
 		States: []core.BookingState{core.StateConfirmed}, GuestOrg: f.GuestOrg, HostOrg: f.HostOrg,
 		From: f.From, To: min(cmp.Or(f.To, now.Date()), now.Date()),

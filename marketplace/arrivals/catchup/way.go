@@ -38,7 +38,7 @@ func (c *Call) Complete(v command.View) error {
 	c.Unchecked = nil
 	booking, ok := room.BookingByID(c.Stay.Booking)
 	if ok && c.MovingIn && c.Stay.Shared { // a sharer may have landed first
-		c.Planned = bookings.BookingFirstNight(v, booking)
+		c.Planned = bookings.FirstNightOf(v, booking)
 		c.FirstNight = c.Planned.On
 	}
 	if ok && c.RightToRent {

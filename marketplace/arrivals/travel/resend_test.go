@@ -49,7 +49,7 @@ func typedPhone(phone string) step {
 }
 
 func words(topic, text string) step {
-	return func(w *world) { w.do(command.SetWords{Org: "RA2", Topic: topic, Text: text}) }
+	return func(w *world) { w.do(pack.SetWords{Org: "RA2", Topic: topic, Text: text}) }
 }
 
 func household(adults int) step {

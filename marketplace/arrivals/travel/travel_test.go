@@ -11,6 +11,7 @@ import (
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/guests"
+	"settle.example/settle/marketplace/pack"
 	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/today"
@@ -37,7 +38,7 @@ func TestWhatGoesWrongLaterIsNeverGreen(t *testing.T) {
 		"Room may not suit":                     func(w *world) { w.change(func(f *core.ArrivalFacts) { f.Needs = core.NeedStepFree }) },
 		"No confirmed bed":                      func(w *world) { w.do(safety.StopPlacements{Subject: w.room}) },
 		"No pickup":                             func(w *world) { w.do(safety.StopPlacements{Subject: w.driver}) },
-		"Pack incomplete (out-of-hours number)": func(w *world) { w.do(command.SetWords{Org: "RA2", Topic: "out_of_hours"}) },
+		"Pack incomplete (out-of-hours number)": func(w *world) { w.do(pack.SetWords{Org: "RA2", Topic: "out_of_hours"}) },
 		"Pack out of date": func(w *world) {
 			w.do(payment.Set{Booking: w.booking, Terms: core.PaymentTerms{Payer: core.PayerGuest, When: core.MonthlyInArrears}})
 		},

@@ -7,6 +7,7 @@ import (
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/bookings/cohort"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/rooms"
 )
 
@@ -17,7 +18,7 @@ func TestAProposalUsesWhatTheLeadKnows(t *testing.T) {
 	}
 	now := core.InstantOf((march - 30).Time())
 	byBus := func(site string, minutes int) []core.Commute {
-		return []core.Commute{{Site: site, By: rooms.Bus, Minutes: minutes}}
+		return []core.Commute{{Site: site, By: rooms.TravelBus, Minutes: minutes}}
 	}
 	declined := func(daysAgo core.Instant) func(scene) {
 		return func(s scene) {
@@ -48,10 +49,10 @@ func TestAProposalUsesWhatTheLeadKnows(t *testing.T) {
 		"weekdays only":     {func(s scene) { s.near.Household.Availability = "Mon-Fri only" }, "Far", "Best match", 1},
 		"just declined":     {declined(14), "Far", "only room that", 1},
 		"declined long ago": {declined(15), "Near", "declined", 1},
-		"a woman":           {forWomen(rooms.WomensRoomYes, 0), "Near", "Nearest area", 1},
-		"with her partner":  {forWomen(rooms.WomensRoomYes, core.NeedCouple), "Far", "only room that", 1},
+		"a woman":           {forWomen(guests.WomensRoomYes, 0), "Near", "Nearest area", 1},
+		"with her partner":  {forWomen(guests.WomensRoomYes, core.NeedCouple), "Far", "only room that", 1},
 		"not recorded":      {forWomen("", 0), "Far", "For a woman", 1},
-		"a man":             {forWomen(rooms.WomensRoomNo, 0), "Far", "only room that", 0},
+		"a man":             {forWomen(guests.WomensRoomNo, 0), "Far", "only room that", 0},
 	} {
 		t.Run(name, func(t *testing.T) {
 			market := cohort.Market{

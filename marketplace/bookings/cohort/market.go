@@ -40,7 +40,7 @@ type Room struct {
 	Title     string
 	Free      []core.Range
 	Empty     []core.Range // what Free would be without a notice period, if the host has one
-	Household rooms.Notes
+	Household rooms.HouseholdNotes
 	// OverLocalCap is set if only an unconfirmed rental area, which does not fit the postcode, allows the rent.
 	OverLocalCap bool
 	AwayUntil    core.Date    // see [core.Room.HostAwayUntil]
@@ -144,8 +144,8 @@ type leeway struct {
 }
 
 // checked leaves out what chose the market's rooms and their vacancies, and the other lodgers, whom the plan counts.
-const checked = (rooms.Refuse | rooms.NeverSuggest) &^
-	(rooms.Clearance | rooms.Listing | rooms.Past | rooms.TooSoon | rooms.Calendar | rooms.AskedByOthers | rooms.HomeFull)
+const checked = (rooms.LevelRefuse | rooms.LevelNeverSuggest) &^
+	(rooms.ClearanceFindings | rooms.ListingFindings | rooms.FirstNightPast | rooms.TooSoon | rooms.CalendarFindings | rooms.AskedByOthers | rooms.HomeFull)
 
 // leadsChoice keeps a room out of a proposal, but not out of the other rooms that a lead is offered.
 const leadsChoice = rooms.WomenOnly | rooms.JustDeclined
@@ -178,7 +178,7 @@ func (m *Market) obstacleIn(placement *bookings.Placement, p *party, r *Room, l 
 	switch found := placement.Check(checked &^ excused); {
 	case found.Has(size | rooms.HomeTooSmall):
 		return tooSmall
-	case found.Has(rooms.Mismatch):
+	case found.Has(rooms.MismatchFindings):
 		return unsuitable
 	case p.most > 0 && r.Week > p.most+l.rent:
 		return tooDear

@@ -10,6 +10,7 @@ import (
 	"settle.example/settle/internal/assign"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/rooms"
 )
 
@@ -127,7 +128,7 @@ func (l *layout) ifChosen(p party, despite rooms.Findings) (all []assign.Option)
 	if p.held != "" {
 		return nil
 	}
-	if slices.ContainsFunc(p.people, func(x *Person) bool { return x.Personal.WomensRoom == rooms.WomensRoomNo }) {
+	if slices.ContainsFunc(p.people, func(x *Person) bool { return x.Personal.WomensRoom == guests.WomensRoomNo }) {
 		despite &^= rooms.WomenOnly
 	}
 	for _, o := range l.ranked[p.taste()] {
@@ -155,7 +156,7 @@ func (m *Market) placementIn(p *party, r *Room) *bookings.Placement {
 // cautionIn says what a lead must know before choosing a room. It may be empty.
 func (m *Market) cautionIn(p *party, r *Room) string {
 	placement := m.placementIn(p, r)
-	found := placement.Check(rooms.WomenOnly | rooms.DaysAway | rooms.Refusals | rooms.Journey | rooms.SometimesFree | rooms.NotLeft)
+	found := placement.Check(rooms.WomenOnly | rooms.DaysAway | rooms.RefusalFindings | rooms.JourneyFindings | rooms.SometimesFree | rooms.NotLeft)
 	says := placement.Cautions(found &^ rooms.UncheckedJourney)
 	if found.Has(rooms.UncheckedJourney) { // in short, because the distance is beside it
 		says = append(says, "Check the travel time to work for 7am on a Sunday.")

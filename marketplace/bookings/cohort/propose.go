@@ -44,7 +44,7 @@ type Stay struct {
 	AskFirst   core.Needs // that the listing does not promise to meet
 	Reserves   []*Room
 	Pinned     bool
-	Commute    rooms.Answer // to the same place as DistanceKM
+	Commute    rooms.CommuteAnswer // to the same place as DistanceKM
 }
 
 // layout is parties in a plan, under the same numbers.

@@ -11,11 +11,11 @@ import (
 // For each night, the outlook gives as many people as possible a free room within reach of their work, one each. It
 // ignores their needs and budgets, so it can show a shortage but can never promise that there is none.
 
-// Months is how many months an [Outlook] covers, including the present one.
-const Months = 6
+// OutlookMonths is how many months an [Outlook] covers, including the present one.
+const OutlookMonths = 6
 
-// Source is the store. Any member can ask it.
-type Source interface {
+// OutlookSource is the store. Any member can ask it.
+type OutlookSource interface {
 	BedShortages(ctx context.Context) (Outlook, error)
 }
 
@@ -32,7 +32,7 @@ type Outlook struct {
 type Month struct {
 	Nights  core.Range
 	Hardest Night
-	Groups  []Group // that are short on any night, in order of name. No hospital is in two
+	Groups  []HospitalGroup // that are short on any night, in order of name. No hospital is in two
 }
 
 // Night is the figures for one night.
@@ -43,8 +43,8 @@ type Night struct {
 	Free   int // rooms, wherever they are
 }
 
-// Group is hospitals that compete for the same rooms, so that rearranging could move a shortage between them.
-type Group struct {
+// HospitalGroup is hospitals that compete for the same rooms, so that rearranging could move a shortage between them.
+type HospitalGroup struct {
 	Hospitals []string // names, in order. Empty for people with no known workplace, if too few rooms are left anywhere
 	Worst     core.Date
 	Short     int // on that night
@@ -58,7 +58,7 @@ type People struct {
 }
 
 // Name returns "Crawley Hospital and East Surrey Hospital".
-func (g *Group) Name() string {
+func (g *HospitalGroup) Name() string {
 	if len(g.Hospitals) == 0 {
 		return "Workplace not known"
 	}
@@ -71,7 +71,7 @@ func (o *Outlook) Public() Outlook {
 	for _, month := range o.Months {
 		shown := Month{Nights: month.Nights}
 		for _, g := range month.Groups {
-			shown.Groups = append(shown.Groups, Group{Hospitals: g.Hospitals, People: People{Orgs: g.Orgs}})
+			shown.Groups = append(shown.Groups, HospitalGroup{Hospitals: g.Hospitals, People: People{Orgs: g.Orgs}})
 		}
 		public.Months = append(public.Months, shown)
 	}
@@ -94,15 +94,15 @@ type Home struct {
 	Lodgers []core.Range // one for each person who is booked
 }
 
-// Period returns the nights that an [Outlook] covers.
-func Period(today core.Date) core.Range {
+// OutlookPeriod returns the nights that an [Outlook] covers.
+func OutlookPeriod(today core.Date) core.Range {
 	year, month, _ := today.Time().Date()
-	return core.Range{From: today, To: core.NewDate(year, month+Months, 1)}
+	return core.Range{From: today, To: core.NewDate(year, month+OutlookMonths, 1)}
 }
 
-// Find works out the outlook. It is pure.
-func Find(today core.Date, needs []Need, homes []Home) Outlook {
-	r := newRegion(Period(today), needs, homes)
+// OutlookOf works out the outlook. It is pure.
+func OutlookOf(today core.Date, needs []Need, homes []Home) Outlook {
+	r := newRegion(OutlookPeriod(today), needs, homes)
 	var o Outlook
 	for _, need := range r.sites[unlocated].needs {
 		o.Unlocated.Arrivals = append(o.Unlocated.Arrivals, need.Arrival)

@@ -115,7 +115,7 @@ func randomRegion(r *rand.Rand) (needs []cohort.Need, homes []cohort.Home) {
 func TestShortagesMatchTryingEveryArrangement(t *testing.T) {
 	for seed := range uint64(3000) {
 		needs, homes := randomRegion(rand.New(rand.NewPCG(seed, 0)))
-		for _, month := range cohort.Find(today, needs, homes).Months[:2] {
+		for _, month := range cohort.OutlookOf(today, needs, homes).Months[:2] {
 			best, fewest := bestArrangements(month.Nights.From, needs, homes)
 			got, want := map[string]int{}, groupsOf(best)
 			for _, g := range month.Groups {

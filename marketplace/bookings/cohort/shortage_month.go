@@ -28,7 +28,7 @@ func (r *region) month(period core.Range) Month {
 			month.Groups = append(month.Groups, g)
 		}
 	}
-	slices.SortStableFunc(month.Groups, func(a, b Group) int { return strings.Compare(a.Name(), b.Name()) })
+	slices.SortStableFunc(month.Groups, func(a, b HospitalGroup) int { return strings.Compare(a.Name(), b.Name()) })
 	return month
 }
 
@@ -37,7 +37,7 @@ func byHardness(a, b *matching) int {
 }
 
 // group describes the shortage at some sites. It is zero if they have none.
-func (r *region) group(sites []int, nights []*matching) (g Group) {
+func (r *region) group(sites []int, nights []*matching) (g HospitalGroup) {
 	var worst *matching
 	for _, m := range nights {
 		short := 0

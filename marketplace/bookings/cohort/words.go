@@ -92,7 +92,7 @@ func (p *Proposal) Summary() string {
 		s += " This includes the rooms you chose."
 	}
 	if unchecked > 0 {
-		s += " " + plural.Count(unchecked, "travel time to work has", "travel times to work have") + " not been checked. " + rooms.CommuteBasis
+		s += " " + plural.Count(unchecked, "travel time to work has", "travel times to work have") + " not been checked. " + rooms.DistanceBasis
 	}
 	return s
 }

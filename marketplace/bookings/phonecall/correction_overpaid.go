@@ -10,7 +10,7 @@ import (
 )
 
 // noteRepayments says what a correction does to rent that has been sent to finance, or that a guest may have paid.
-func (p *Preview) noteRepayments(v command.View, r *core.Room, c bookings.CorrectBooking, after payment.Stay) error {
+func (p *CorrectionPreview) noteRepayments(v command.View, r *core.Room, c bookings.CorrectBooking, after payment.Stay) error {
 	if p.Before.Rent == p.After.Rent && p.Before.Trust == p.After.Trust {
 		return nil
 	}
@@ -45,7 +45,7 @@ func (p *Preview) noteRepayments(v command.View, r *core.Room, c bookings.Correc
 }
 
 // rentOf reads the books of the trust that pays, because a host's rent leaves out organisations' rooms.
-func rentOf(v command.View, r *core.Room, booking core.ID) (payment.RentpaidAmounts, error) {
+func rentOf(v command.View, r *core.Room, booking core.ID) (payment.Amounts, error) {
 	store, ok := command.ViewAs[payment.View](v)
 	if !ok {
 		return nil, nil

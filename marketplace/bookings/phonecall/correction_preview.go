@@ -14,8 +14,8 @@ import (
 	"settle.example/settle/marketplace/payment"
 )
 
-// Totals are a booking's nights and money.
-type Totals struct {
+// BookingTotals are a booking's nights and money.
+type BookingTotals struct {
 	Nights int        `json:"nights"`
 	Rent   core.Pence `json:"rent_pence"`
 	Trust  core.Pence `json:"trust_pence"` // this and Guest are zero if nobody has said who pays
@@ -27,9 +27,9 @@ type Totals struct {
 	pay     payment.Stay
 }
 
-// Preview is what a correction would do.
-type Preview struct {
-	Before, After Totals
+// CorrectionPreview is what a correction would do.
+type CorrectionPreview struct {
+	Before, After BookingTotals
 	Changes       bool     // it would save something
 	Waits         bool     // After depends on the other side's answer
 	Notes         []string // what happens next
@@ -38,8 +38,8 @@ type Preview struct {
 	repayments []payment.Row // for the host to hear
 }
 
-// Load previews a correction, or returns its refusal. pay is who pays for the booking now.
-func Load(ctx context.Context, source caution.Source, c bookings.CorrectBooking, pay payment.Stay) (p Preview, err error) {
+// PreviewCorrection previews a correction, or returns its refusal. pay is who pays for the booking now.
+func PreviewCorrection(ctx context.Context, source caution.Source, c bookings.CorrectBooking, pay payment.Stay) (p CorrectionPreview, err error) {
 	err = source.WithView(ctx, func(v command.View) error {
 		p, err = preview(v, c, pay)
 		return err
@@ -47,9 +47,9 @@ func Load(ctx context.Context, source caution.Source, c bookings.CorrectBooking,
 	return p, err
 }
 
-// LoadAssumingArrival is [Load] for a form that also asks whether the guest moved in, and so will record that first.
-func LoadAssumingArrival(ctx context.Context, source caution.Source, c bookings.CorrectBooking, pay payment.Stay) (Preview, error) {
-	p, err := Load(ctx, source, c, pay)
+// PreviewAssumingArrival is [PreviewCorrection] for a form that also asks whether the guest moved in, and so will record that first.
+func PreviewAssumingArrival(ctx context.Context, source caution.Source, c bookings.CorrectBooking, pay payment.Stay) (CorrectionPreview, error) {
+	p, err := PreviewCorrection(ctx, source, c, pay)
 	way := command.WayIn(err)
 	if way == nil {
 		return p, err
@@ -66,21 +66,21 @@ func LoadAssumingArrival(ctx context.Context, source caution.Source, c bookings.
 	return p, err
 }
 
-func preview(v command.View, c bookings.CorrectBooking, pay payment.Stay, first ...command.Command) (Preview, error) {
+func preview(v command.View, c bookings.CorrectBooking, pay payment.Stay, first ...command.Command) (CorrectionPreview, error) {
 	after, drafts, err := c.PreviewAfter(v, first...)
 	if err != nil {
-		return Preview{}, err
+		return CorrectionPreview{}, err
 	}
 	r, err := v.RoomOfBooking(c.Booking)
 	if err != nil {
-		return Preview{}, err
+		return CorrectionPreview{}, err
 	}
 	b, _ := r.BookingByID(c.Booking)
 	now := core.InstantOf(v.Now())
 	if len(drafts) > 0 && after.Dates.From == b.Dates.From { // no change at all prices the kept dates
-		b, after = bookings.Landed(v, b), bookings.Landed(v, after)
+		b, after = bookings.WithLandings(v, b), bookings.WithLandings(v, after)
 	}
-	p := Preview{Before: totals(b, pay, nil, now), After: totals(after, pay, drafts, now)}
+	p := CorrectionPreview{Before: totals(b, pay, nil, now), After: totals(after, pay, drafts, now)}
 	p.Changes = len(drafts) > 0
 	if !p.Changes {
 		return p, nil
@@ -109,7 +109,7 @@ func preview(v command.View, c bookings.CorrectBooking, pay payment.Stay, first 
 }
 
 // AskGuestFirst is empty unless the guest's share rises.
-func (p Preview) AskGuestFirst() string {
+func (p CorrectionPreview) AskGuestFirst() string {
 	if p.After.Guest <= p.Before.Guest {
 		return ""
 	}
@@ -124,9 +124,9 @@ func asks(d core.Draft) bool {
 	return false
 }
 
-func (p *Preview) note(sentence string) { p.Notes = append(p.Notes, sentence) }
+func (p *CorrectionPreview) note(sentence string) { p.Notes = append(p.Notes, sentence) }
 
-func (p *Preview) whoAnswers(agreed, byLead bool, after *core.Booking, now core.Instant) {
+func (p *CorrectionPreview) whoAnswers(agreed, byLead bool, after *core.Booking, now core.Instant) {
 	switch {
 	case p.Waits && byLead:
 		p.note("The host needs to agree before this takes effect.")
@@ -141,14 +141,14 @@ func (p *Preview) whoAnswers(agreed, byLead bool, after *core.Booking, now core.
 	}
 }
 
-func totals(b *core.Booking, pay payment.Stay, drafts []core.Draft, now core.Instant) (t Totals) {
-	t.dates, t.Rent = bookings.Counted(b, now)
-	if bookings.Days(b).Undecided {
-		t.dates, t.Rent = bookings.Expected(b)
+func totals(b *core.Booking, pay payment.Stay, drafts []core.Draft, now core.Instant) (t BookingTotals) {
+	t.dates, t.Rent = nights.Counted(b, now)
+	if bookings.StayDaysOf(b).Undecided {
+		t.dates, t.Rent = nights.Expected(b)
 	}
 	t.Nights = t.dates.Nights()
 	if t.Nights == 0 {
-		return Totals{weekly: "None"}
+		return BookingTotals{weekly: "None"}
 	}
 	pay = pay.Corrected(b, t.dates, drafts)
 	t.pay = pay
@@ -158,22 +158,22 @@ func totals(b *core.Booking, pay payment.Stay, drafts []core.Draft, now core.Ins
 }
 
 // NewShares returns who would pay the host, if that changes, and what they would have to give back.
-func (p Preview) NewShares() []payment.Row {
+func (p CorrectionPreview) NewShares() []payment.Row {
 	if p.After.Nights == 0 || p.Before.Trust == p.After.Trust && p.Before.Guest == p.After.Guest {
 		return nil
 	}
 	return append(p.After.pay.Rows(payment.ToHost).Payers(), p.repayments...)
 }
 
-// Row is one line of a preview.
-type Row struct{ Label, Before, After string }
+// PreviewRow is one line of a preview.
+type PreviewRow struct{ Label, Before, After string }
 
 // Rows leaves out what stays the same, except the nights and their total.
-func (p Preview) Rows() []Row {
-	var rows []Row
+func (p CorrectionPreview) Rows() []PreviewRow {
+	var rows []PreviewRow
 	add := func(always bool, label, before, after string) {
 		if always || before != after {
-			rows = append(rows, Row{label, before, after})
+			rows = append(rows, PreviewRow{label, before, after})
 		}
 	}
 	add(true, "Nights", p.Before.nights(), p.After.nights())
@@ -185,7 +185,7 @@ func (p Preview) Rows() []Row {
 	return rows
 }
 
-func (t Totals) nights() string {
+func (t BookingTotals) nights() string {
 	if t.Nights == 0 {
 		return "None"
 	}

@@ -24,17 +24,17 @@ type BookingSource interface {
 // Dates is the call to a host whose guest's landing no longer fits the booking.
 type Dates struct {
 	Host      *notice.Agreement
-	MayAnswer bool     // the user can record the host's yes
-	Choices   []Choice // whose nights are free, the likeliest first
-	Driver    string   // who has yet to hear of the landing
+	MayAnswer bool          // the user can record the host's yes
+	Choices   []DatesChoice // whose nights are free, the likeliest first
+	Driver    string        // who has yet to hear of the landing
 
 	Outdated *core.BookingChange // is set alone, because it must be withdrawn first
 
 	firstNight core.Date // that the guests need
 }
 
-// Choice is one way to settle the dates.
-type Choice struct {
+// DatesChoice is one way to settle the dates.
+type DatesChoice struct {
 	Label, Summary string
 	Nights         core.Range
 	Keeps          bool // the booked dates
@@ -69,7 +69,7 @@ func AskDates(ctx context.Context, from BookingSource, booking core.ID, now core
 	if err != nil || d == nil {
 		return nil, err
 	}
-	pay, err := payment.Read(ctx, from, &b)
+	pay, err := payment.ReadStay(ctx, from, &b)
 	if err != nil {
 		return nil, err
 	}
@@ -93,7 +93,7 @@ func datesCall(v command.View, b *bookings.BookingDetail) (*Dates, error) {
 		return nil, err
 	}
 	host, user := request.Agreement, v.Actor().Person
-	host.Stage, host.Sharers, host.FirstNight = notice.Confirmed, nil, bookings.BookingFirstNight(v, &b.Fold)
+	host.Stage, host.Sharers, host.FirstNight = notice.Confirmed, nil, bookings.FirstNightOf(v, &b.Fold)
 	host.Guest = cmp.Or(plural.And(b.GuestNames()), b.Guest)
 	d := &Dates{Host: host, MayAnswer: MayAnswer(host, user)}
 	for _, id := range b.Fold.Guests() {
@@ -115,27 +115,27 @@ func datesCall(v command.View, b *bookings.BookingDetail) (*Dates, error) {
 	return d, nil
 }
 
-func (d *Dates) candidates(gap command.Gap) []Choice {
+func (d *Dates) candidates(gap command.Gap) []DatesChoice {
 	booked, from := d.Host.Dates, d.firstNight
-	whole := Choice{Label: "Move the whole stay", Nights: core.Range{From: from, To: from + core.Date(booked.Nights())}}
-	start := Choice{Label: "Start later, and leave as booked", Nights: core.Range{From: from, To: booked.To}}
-	keep := Choice{Label: "Keep these dates", Nights: booked, Keeps: true}
+	whole := DatesChoice{Label: "Move the whole stay", Nights: core.Range{From: from, To: from + core.Date(booked.Nights())}}
+	start := DatesChoice{Label: "Start later, and leave as booked", Nights: core.Range{From: from, To: booked.To}}
+	keep := DatesChoice{Label: "Keep these dates", Nights: booked, Keeps: true}
 	switch {
 	case from < booked.From:
 		start.Label = "Start sooner, and leave as booked"
-		return []Choice{start, whole}
+		return []DatesChoice{start, whole}
 	case from >= booked.To:
-		return []Choice{whole}
+		return []DatesChoice{whole}
 	case gap.Kind == core.GapAstray: // they need no later nights
-		return []Choice{start, whole, keep}
+		return []DatesChoice{start, whole, keep}
 	}
-	return []Choice{whole, start, keep}
+	return []DatesChoice{whole, start, keep}
 }
 
 // offer adds a choice, unless the change would be refused.
-func (d *Dates) offer(ctx context.Context, from Source, b *bookings.BookingDetail, c Choice, now core.Instant) error {
+func (d *Dates) offer(ctx context.Context, from Source, b *bookings.BookingDetail, c DatesChoice, now core.Instant) error {
 	change := bookings.CorrectBooking{Booking: b.Booking, Dates: c.Nights, Agreed: d.MayAnswer}
-	preview, err := Load(ctx, from, change, *d.Host.Stay)
+	preview, err := PreviewCorrection(ctx, from, change, *d.Host.Stay)
 	if err != nil {
 		if slices.Contains([]core.Code{core.NotFree, core.Refused, core.Invalid}, core.CodeOf(err)) {
 			return nil
@@ -169,7 +169,7 @@ func untoldDriver(ctx context.Context, from Source, guest core.ID) (string, erro
 		return "", err
 	}
 	for _, row := range rows {
-		n, err := Open(ctx, from, row.Pairing)
+		n, err := OpenNotice(ctx, from, row.Pairing)
 		if err != nil {
 			return "", err
 		}

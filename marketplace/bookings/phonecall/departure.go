@@ -17,7 +17,7 @@ type Departure struct {
 
 // DepartureBefore returns the news that has to come before a request.
 func DepartureBefore(ctx context.Context, from Source, request bookings.RequestBooking) (d Departure, err error) {
-	var theBookings []core.ID
+	var revealed []core.ID
 	var now core.Instant
 	err = from.WithView(ctx, func(v command.View) error {
 		room, err := v.Room(request.Room)
@@ -25,14 +25,14 @@ func DepartureBefore(ctx context.Context, from Source, request bookings.RequestB
 			return err
 		}
 		now = core.InstantOf(v.Now())
-		theBookings, err = bookings.Reveals(v, room, request.Dates)
+		revealed, err = bookings.Reveals(v, room, request.Dates)
 		return err
 	})
 	if err != nil {
 		return d, err
 	}
-	for _, id := range theBookings {
-		n, err := Open(ctx, from, id)
+	for _, id := range revealed {
+		n, err := OpenNotice(ctx, from, id)
 		if err != nil {
 			return d, err
 		}

@@ -1,7 +1,7 @@
 // Package phonecall tells a lead what booking by phone will do, and what became of it, in the same words for the window and
 // settlectl. Start with [Ask] and [AfterHost]. [bookings.BookByPhone] decides how far a host's yes takes a booking.
 //
-// It does the same for a correction ([Preview]), and for the rooms of a cohort that a trust books without asking itself ([Plan]).
+// It does the same for a correction ([CorrectionPreview]), and for the rooms of a cohort that a trust books without asking itself ([CohortPlan]).
 package phonecall
 
 import (
@@ -20,7 +20,7 @@ import (
 type Source interface {
 	caution.Source
 	notice.Source
-	payment.Source
+	payment.StaySource
 	Pairings(ctx context.Context, f volunteers.PairingFilter) ([]volunteers.PairingRow, error)
 }
 
@@ -110,7 +110,7 @@ func AfterHost(ctx context.Context, from Source, booking core.ID, stop string) (
 	case stop != "":
 		return Result{State: Waiting, Words: saved + ". The nights are not held until the computer that manages the calendar has checked them. " + stop}, nil
 	}
-	return Result{State: Waiting, Words: saved + ", but the room is not booked yet. " + Waits}, nil
+	return Result{State: Waiting, Words: saved + ", but the room is not booked yet. " + OwnRoomWaits}, nil
 }
 
 // AfterVolunteer reads what became of a volunteer's yes.
@@ -139,7 +139,7 @@ func AfterVolunteer(ctx context.Context, from Source, pairing core.ID) (Result, 
 }
 
 func booked(ctx context.Context, from Source, id core.ID) (Result, error) {
-	n, err := Open(ctx, from, id)
+	n, err := OpenNotice(ctx, from, id)
 	if err != nil {
 		return Result{}, err
 	}
@@ -149,8 +149,8 @@ func booked(ctx context.Context, from Source, id core.ID) (Result, error) {
 	return Result{State: Booked, ToTell: n}, nil
 }
 
-// Open returns the call or question that a booking or match is waiting for, or nil.
-func Open(ctx context.Context, from notice.Source, id core.ID) (*notice.Notice, error) {
+// OpenNotice returns the call or question that a booking or match is waiting for, or nil.
+func OpenNotice(ctx context.Context, from notice.Source, id core.ID) (*notice.Notice, error) {
 	all, err := from.Notices(ctx, id)
 	if err != nil {
 		return nil, err

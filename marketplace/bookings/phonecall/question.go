@@ -20,12 +20,12 @@ type Question struct {
 	Notice   notice.Notice
 	Cautions caution.List
 	Stop     string // see [bookings.PhonePlan]
-	Wait     string // see [Wait]
+	Wait     string // see [WaitWords]
 	First    Departure
 }
 
-// Wait says that a host's yes will wait for another computer. It is empty if this one holds the nights.
-func Wait(plan bookings.PhonePlan) string {
+// WaitWords says that a host's yes will wait for another computer. It is empty if this one holds the nights.
+func WaitWords(plan bookings.PhonePlan) string {
 	for _, d := range plan.Drafts {
 		if _, waits := d.Fact.(*core.BookingConsented); waits {
 			return "Another computer manages this room’s calendar. If the host says yes, the booking will wait until that computer has checked the nights."
@@ -56,14 +56,14 @@ func Ask(ctx context.Context, from Source, request bookings.RequestBooking) (q Q
 		return Question{}, err
 	}
 	q.Stop = plan.Stop
-	q.Wait = Wait(plan)
+	q.Wait = WaitWords(plan)
 	q.Notice.Stay, err = whoWouldPay(ctx, from, plan)
 	return q, err
 }
 
 // AskVolunteer returns nil unless a request for help is waiting for its answer.
 func AskVolunteer(ctx context.Context, from Source, pairing core.ID) (*Question, error) {
-	n, err := Open(ctx, from, pairing)
+	n, err := OpenNotice(ctx, from, pairing)
 	if err != nil || n == nil || !n.NeedsAnswer() {
 		return nil, err
 	}
@@ -103,7 +103,7 @@ func unsentRequest(v withRoom, b *core.Booking) (none notice.Notice, _ error) {
 	if err != nil {
 		return none, err
 	}
-	if a.Needs, err = guests.BookingNeedsNow(v, b); err != nil {
+	if a.Needs, err = guests.PartyNeedsNow(v, b); err != nil {
 		return none, err
 	}
 	a.Dates, a.Week = b.Dates, b.Week
@@ -137,7 +137,7 @@ func whoWouldPay(ctx context.Context, from Source, plan bookings.PhonePlan) (*pa
 		return nil, err
 	}
 	row := bookings.BookingRow{Booking: b.ID, Arrival: b.Facts.People[0], GuestOrg: b.Facts.GuestOrg, Dates: b.Dates, Week: b.Week}
-	return new(payment.OfGuests(facts, &bookings.BookingDetail{BookingRow: row, Fold: *b}, others)), nil
+	return new(payment.StayOfGuests(facts, &bookings.BookingDetail{BookingRow: row, Fold: *b}, others)), nil
 }
 
 func staysOf(ctx context.Context, from Source, guests []core.ID) (all []payment.Booking, err error) {

@@ -32,7 +32,7 @@ func (n Nights) Whose(name func(org string) string) string {
 	}
 	var parts []string
 	for _, org := range trusts[:min(len(trusts), most)] {
-		parts = append(parts, assets.Short(name(org))+" ("+plural.Of(n.ByTrust[org], "night")+")")
+		parts = append(parts, assets.ShortOrgName(name(org))+" ("+plural.Of(n.ByTrust[org], "night")+")")
 	}
 	if len(trusts) > most {
 		parts = append(parts, plural.Of(len(trusts)-most, "other trust"))
@@ -42,5 +42,5 @@ func (n Nights) Whose(name func(org string) string) string {
 
 // NightsSource is the store.
 type NightsSource interface {
-	UnrecordedNights(ctx context.Context, f nights.NightsFilter) (Nights, error)
+	UnrecordedNights(ctx context.Context, f nights.Filter) (Nights, error)
 }

@@ -18,8 +18,8 @@ import (
 	"settle.example/settle/marketplace/safety"
 )
 
-// ProbableSource is the store.
-type ProbableSource interface {
+// Source is the store.
+type Source interface {
 	// KnownStays leaves out any booking that the user may not see.
 	KnownStays(ctx context.Context, bookings []core.ID) (map[core.ID]*Stay, error)
 	StayNews(ctx context.Context) (*News, error)

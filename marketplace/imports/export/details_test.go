@@ -18,7 +18,6 @@ import (
 	"settle.example/settle/marketplace/history"
 	"settle.example/settle/marketplace/imports/export"
 	"settle.example/settle/marketplace/imports/intake"
-	"settle.example/settle/marketplace/rooms"
 )
 
 // These tests find the fields of Personal and ArrivalFacts by reflection, so they fail if a new one is forgotten anywhere.
@@ -29,7 +28,7 @@ var samples = map[string]any{
 	"Org": "RTP", "Site": "RA201", "Group": "midwife", "Route": core.RouteReturning, "At": core.InstantOf(march.AddDate(0, 1, 3)),
 	"Airport": "LGW", "Nights": 42, "Needs": core.Needs(1), "Budget": core.Pence(123_00), "Languages": []string{"ml", "fil"},
 	"Email": "ada@example.org", "Phone": "07700 900123", "Flight": "AI 131", "Terminal": "2",
-	"TaxiPhone": "01632 960160", "MetByPhone": "07700 900456", "WomensRoom": rooms.WomensRoomYes,
+	"TaxiPhone": "01632 960160", "MetByPhone": "07700 900456", "WomensRoom": guests.WomensRoomYes,
 	"BuddyPhone": "07700 900457", "MentorPhone": "07700 900458",
 }
 
@@ -108,7 +107,7 @@ func TestEveryDetailSurvivesMerging(t *testing.T) {
 	for _, d := range everyDetail(t) {
 		t.Run(d.name, func(t *testing.T) {
 			for _, pair := range [][2]arrivals.ArrivalSeen{{d.with, d.without}, {d.without, d.with}} { // the later record usually wins
-				merge := amend.SamePerson{Arrival: s.record(pair[0]), Other: s.record(pair[1]), Choices: &written.Choices{}}
+				merge := amend.SamePerson{Arrival: s.record(pair[0]), Other: s.record(pair[1]), Choices: &written.MergeChoices{}}
 				s.do(merge)
 				if slices.Contains(required, d.name) || slices.Contains([]string{"MetByPhone", "BuddyPhone", "MentorPhone"}, d.name) { // which is chosen together with the name
 					expect.Len(t, merge.Choices.Found, 1, "the user must hear that the records differ")

@@ -3,18 +3,15 @@ package export
 import (
 	"cmp"
 	"context"
-	"errors"
-	"os"
-	"path/filepath"
 	"slices"
 	"strconv"
 	"strings"
 	"time"
 
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/internal/written"
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/directory"
 	"settle.example/settle/marketplace/guests"
@@ -25,35 +22,6 @@ import (
 	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/volunteers"
 )
-
-// sheet is a table to be imported elsewhere.
-type sheet struct {
-	name string
-	rows [][]string
-
-	people []string // whose details it contains; may repeat
-}
-
-func (s *sheet) add(cells ...string) { s.rows = append(s.rows, cells) }
-
-// extend adds cells to the last row.
-func (s *sheet) extend(cells ...string) {
-	s.rows[len(s.rows)-1] = append(s.rows[len(s.rows)-1], cells...)
-}
-
-// write saves the table as CSV that opens in a spreadsheet and imports again unchanged.
-func (s *sheet) write(folder string) (err error) {
-	f, err := os.OpenFile(filepath.Join(folder, s.name), os.O_CREATE|os.O_EXCL|os.O_WRONLY, 0o600)
-	if err != nil {
-		return err
-	}
-	defer func() { err = errors.Join(err, f.Close()) }()
-	out := written.NewCSV(f, written.CSVForm{Mark: true})
-	for _, row := range s.rows {
-		out.Text(row)
-	}
-	return errors.Join(out.Close(), f.Sync())
-}
 
 func (x *export) readRooms(ctx context.Context) error {
 	rows, err := pages(func(limit, offset int) ([]rooms.RoomRow, error) {
@@ -103,16 +71,16 @@ func (x *export) readRooms(ctx context.Context) error {
 		}
 		ref, f := r.Room.String(), d.Facts
 		row := []string{
-			ref, d.Title, f.HostOrg, f.Outcode, degrees(f.Cell.Lat), degrees(f.Cell.Lon), f.Area, report.Pounds(d.Week), f.Supply.String(), report.If(f.Bed != core.BedUnknown, f.Bed.String()), report.If(f.Bathroom != core.BathroomUnknown, f.Bathroom.String()),
-			strconv.Itoa(max(f.Guests, 1)), report.Number(f.MinNights), report.Number(f.MaxNights), d.Description, d.Rules,
+			ref, d.Title, f.HostOrg, f.Outcode, degrees(f.Cell.Lat), degrees(f.Cell.Lon), f.Area, report.PlainPounds(d.Week), f.Supply.String(), report.StringIf(f.Bed != core.BedUnknown, f.Bed.String()), report.StringIf(f.Bathroom != core.BathroomUnknown, f.Bathroom.String()),
+			strconv.Itoa(max(f.Guests, 1)), report.NumberOrBlank(f.MinNights), report.NumberOrBlank(f.MaxNights), d.Description, d.Rules,
 		}
 		for _, feature := range intake.FeatureColumns {
 			row = append(row, report.YesNo(f.Features.Has(feature)))
 		}
-		row = append(row, cmp.Or(d.Household.Pets, report.If(f.Features.Has(core.NoPets), "no")))
+		row = append(row, cmp.Or(d.Household.Pets, report.StringIf(f.Features.Has(core.NoPets), "no")))
 		rooms.add(append(row, strings.Join(f.Included.Names(), "; "), d.Address,
 			cmp.Or(d.Email, d.OwnerDetails.Email, host.Contact.Email), cmp.Or(d.Phone, d.OwnerDetails.Phone),
-			report.If(f.Features.Has(core.NoSmoking), "no"), report.YesNo(f.Features.Has(core.WomenOnly)))...)
+			report.StringIf(f.Features.Has(core.NoSmoking), "no"), report.YesNo(f.Features.Has(core.WomenOnly)))...)
 		if x.All {
 			rooms.extend(host.Name)
 		}
@@ -137,7 +105,7 @@ func (x *export) readRooms(ctx context.Context) error {
 func journeys(all []core.Commute) string {
 	var said []string
 	for _, c := range all {
-		said = append(said, c.Site+": "+rooms.Answer(c).Label())
+		said = append(said, c.Site+": "+rooms.CommuteAnswer(c).Label())
 	}
 	return strings.Join(said, "; ")
 }
@@ -188,7 +156,7 @@ func (x *export) readArrivals(ctx context.Context) error {
 		}
 		budget := ""
 		if d.Budget > 0 {
-			budget = report.Pounds(d.Budget)
+			budget = report.PlainPounds(d.Budget)
 		}
 		j, err := x.store.Journey(ctx, r.Arrival)
 		if err != nil {
@@ -199,19 +167,19 @@ func (x *export) readArrivals(ctx context.Context) error {
 			lands += d.At.Time().In(core.London).Format("T15:04")
 		}
 		row := []string{
-			r.Arrival.String(), d.Given, d.Family, groups[d.Group], d.Org, d.Site, d.Airport + report.If(j.InUK, arrivals.Label), lands,
-			report.Number(d.Nights), strings.Join(d.Needs.Labels(), ", "), budget, d.Email, d.Phone, d.Flight, d.Note, d.Terminal,
+			r.Arrival.String(), d.Given, d.Family, groups[d.Group], d.Org, d.Site, d.Airport + report.StringIf(j.InUK, arrivals.InUKLabel), lands,
+			report.NumberOrBlank(d.Nights), strings.Join(d.Needs.Labels(), ", "), budget, d.Email, d.Phone, d.Flight, d.Note, d.Terminal,
 		}
 		for _, m := range j.Team {
-			row = append(row, report.If(j.Begun && !m.Gone, m.Name), report.If(!m.Gone, m.Contact))
+			row = append(row, report.StringIf(j.Begun && !m.Gone, m.Name), report.StringIf(!m.Gone, m.Contact))
 		}
 		table := table
 		if d.Closed || d.At.Date()+core.Date(d.Nights) < x.Today && !x.booked[r.Arrival] {
 			table = past
 		}
-		table.add(append(row, j.Days[core.DayStart].String(), report.If(j.Answers.Buddy != core.WishUnsaid, j.Answers.Buddy.String()),
+		table.add(append(row, j.Days[core.DayStart].String(), report.StringIf(j.Answers.Buddy != core.WishUnsaid, j.Answers.Buddy.String()),
 			d.Personal.Taxi, d.Personal.TaxiPhone, d.Personal.Wish, d.Personal.TaxiFare, d.Personal.WomensRoom, d.Personal.MetBy, d.Personal.MetByPhone,
-			report.If(d.Route != core.RouteUnknown, d.Route.Label()), strings.Join(d.Languages, ", "),
+			report.StringIf(d.Route != core.RouteUnknown, d.Route.Label()), strings.Join(d.Languages, ", "),
 			d.Personal.Buddy, d.Personal.BuddyPhone, d.Personal.Mentor, d.Personal.MentorPhone)...)
 		table.people = append(table.people, r.Arrival.String())
 		if waiting[r.Arrival] {
@@ -282,4 +250,36 @@ func (x *export) readDirectory(ctx context.Context) error {
 	}
 	x.sheets = append(x.sheets, &sheet{name: "directory.csv", rows: intake.DirectoryTable(all, true)})
 	return nil
+}
+
+// readMembers adds the hosts and volunteers whom the user is responsible for.
+func (x *export) readMembers(ctx context.Context) error {
+	hosts, volunteers := &sheet{name: "hosts.csv"}, &sheet{name: "volunteers.csv"}
+	hosts.add("name", "email", "phone", "trust_ods", "roles")
+	volunteers.add(hosts.rows[0]...)
+	x.sheets, x.members = append(x.sheets, hosts, volunteers), map[core.ID]members.KnownMember{}
+	return x.store.WithView(ctx, func(v command.View) error {
+		all, err := members.AllKnown(v)
+		slices.SortStableFunc(all, func(a, b members.KnownMember) int { return strings.Compare(a.Name, b.Name) })
+		for _, m := range all {
+			if me := v.Actor(); m.Name == "" || m.ID != me.Person && !me.Speaks(m.Org) {
+				continue
+			}
+			x.members[m.ID] = m
+			offer := core.Offer{Facts: core.OfferFacts{Volunteer: m.ID, Org: m.Org}}
+			if clearance, err := command.OfferClearance(v, &offer); err != nil {
+				return err
+			} else if clearance.Stopped { // the other system would not know
+				x.Notes = append(x.Notes, m.Name+" has not been exported because they are not available. Ask a coordinator.")
+				continue
+			}
+			for role, table := range map[core.Roles]*sheet{core.RoleHost: hosts, core.RoleVolunteer: volunteers} {
+				if m.Roles.Has(role) && !v.System().IsAlwaysOn(m.ID, m.Name) {
+					table.add(m.Name, m.Contact.Email, m.Contact.Phone, m.Org, strings.Join((m.Roles&members.ImportedRoles).Names(), "; "))
+					table.people = append(table.people, m.ID.String())
+				}
+			}
+		}
+		return err
+	})
 }

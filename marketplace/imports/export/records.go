@@ -70,7 +70,7 @@ func Save(ctx context.Context, store Store, folder string, o Options) (Saved, er
 	}
 	if err != nil {
 		if err := os.Mkdir(folder, 0o700); err != nil {
-			return Saved{}, core.Errorf(core.Invalid, "%s", disk.Folder(folder, err))
+			return Saved{}, core.Errorf(core.Invalid, "%s", disk.CannotCreateFolder(folder, err))
 		}
 	}
 	x := &export{Options: o, store: store, Saved: Saved{Rows: map[string]int{}}}

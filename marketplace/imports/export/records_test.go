@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"settle.example/settle/app/ui/smallscheme"
+	"settle.example/settle/app/screen/smallscheme"
 	"settle.example/settle/assets"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/arrivals"
@@ -71,7 +71,7 @@ func randomSystem(t *testing.T, random *rand.Rand) *system {
 }
 
 func (s *system) figures() (all []string) {
-	for _, r := range must(s.Nights(s.t.Context(), nights.NightsFilter{By: nights.ByMonth | nights.ByArea | nights.ByGroup | nights.ByHostOrg | nights.ByGuestOrg})) {
+	for _, r := range must(s.Nights(s.t.Context(), nights.Filter{By: nights.ByMonth | nights.ByArea | nights.ByGroup | nights.ByHostOrg | nights.ByGuestOrg})) {
 		all = append(all, fmt.Sprintln(r.Month, r.Area, r.Group, r.HostOrg, r.GuestOrg, r.Nights, r.Planned, r.People))
 	}
 	return all
@@ -84,7 +84,7 @@ func (s *system) byGuest() (all map[string][2]float64, leavers int) {
 	for _, a := range must(s.KnownArrivals(s.t.Context())) {
 		names[a.Arrival] = a.Personal.Family
 	}
-	for _, stay := range must(s.Stays(s.t.Context(), nights.NightsFilter{})) {
+	for _, stay := range must(s.Stays(s.t.Context(), nights.Filter{})) {
 		var left []core.GuestLeft
 		if stay.Imported == nil {
 			left = must(s.BookingDetail(s.t.Context(), stay.Booking)).Fold.GuestsLeft

@@ -10,43 +10,9 @@ import (
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/imports"
-	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/nights"
 	"settle.example/settle/marketplace/report"
 )
-
-// readMembers adds the hosts and volunteers whom the user is responsible for.
-func (x *export) readMembers(ctx context.Context) error {
-	hosts, volunteers := &sheet{name: "hosts.csv"}, &sheet{name: "volunteers.csv"}
-	hosts.add("name", "email", "phone", "trust_ods", "roles")
-	volunteers.add(hosts.rows[0]...)
-	x.sheets, x.members = append(x.sheets, hosts, volunteers), map[core.ID]members.KnownMember{}
-	return x.store.WithView(ctx, func(v command.View) error {
-		all, err := imports.KnownMembers(v)
-		slices.SortStableFunc(all, func(a, b members.KnownMember) int { return strings.Compare(a.Name, b.Name) })
-		for _, m := range all {
-			if me := v.Actor(); m.Name == "" || m.ID != me.Person && !me.Speaks(m.Org) {
-				continue
-			}
-			x.members[m.ID] = m
-			offer := core.Offer{Facts: core.OfferFacts{Volunteer: m.ID, Org: m.Org}}
-			if clearance, err := command.OfferClearance(v, &offer); err != nil {
-				return err
-			} else if clearance.Stopped { // the other system would not know
-				x.Notes = append(x.Notes, m.Name+" has not been exported because they are not available. Ask a coordinator.")
-				continue
-			}
-			for role, table := range map[core.Roles]*sheet{core.RoleHost: hosts, core.RoleVolunteer: volunteers} {
-				if m.Roles.Has(role) && !v.System().IsAlwaysOn(m.ID, m.Name) {
-					table.add(m.Name, m.Contact.Email, m.Contact.Phone, m.Org, strings.Join((m.Roles&members.ImportedRoles).Names(), "; "))
-					table.people = append(table.people, m.ID.String())
-				}
-			}
-		}
-		return err
-	})
-}
 
 // readStays adds the nights that reports count, and confirmed nights to come. A change of rent or guests starts a new row.
 func (x *export) readStays(ctx context.Context) error {
@@ -54,7 +20,7 @@ func (x *export) readStays(ctx context.Context) error {
 	table.add("guest", "trust_ods", "profession", "host", "host_email", "host_trust", "room", "room_ref", "outcode", "rental_area",
 		"rent_includes", "first_night", "leaving_date", "nights", "rent_week", "rent_total", "status")
 	x.sheets, x.booked = append(x.sheets, table), map[core.ID]bool{}
-	stays, err := x.store.Stays(ctx, nights.NightsFilter{})
+	stays, err := x.store.Stays(ctx, nights.Filter{})
 	if err != nil {
 		return err
 	}
@@ -101,7 +67,7 @@ func (x *export) readStays(ctx context.Context) error {
 	}))
 }
 
-func (x *export) addBooking(table *sheet, s *bookings.Stay, r *core.Room, names map[core.ID]string) {
+func (x *export) addBooking(table *sheet, s *nights.Stay, r *core.Room, names map[core.ID]string) {
 	b, ok := r.BookingByID(s.Booking)
 	if !ok {
 		return
@@ -132,7 +98,7 @@ func (x *export) addBooking(table *sheet, s *bookings.Stay, r *core.Room, names 
 
 // addOccupied leaves empty nights out of a finished row, but keeps their rent. It returns any rent that no row has yet.
 func (x *export) addOccupied(
-	table *sheet, s *bookings.Stay, f core.StayImported, emptyRent core.Pence, names map[core.ID]string,
+	table *sheet, s *nights.Stay, f core.StayImported, emptyRent core.Pence, names map[core.ID]string,
 ) core.Pence {
 	if f.Nights.To <= x.Today && f.Nights.From <= s.EmptyUntil {
 		f.Total, f.Nights.From = emptyRent+core.Rent(f.Week, f.Nights.Nights()), s.EmptyUntil
@@ -147,7 +113,7 @@ func (x *export) addOccupied(
 const paymentsStay = "The other system will not show rent owed for finished stays, or count them towards the nights that your trust pays for. " +
 	"This includes the nights before a change of rent or guests. Save the rent owed from this system, and check who pays for each current stay."
 
-func (x *export) addStay(table *sheet, s *bookings.Stay, f core.StayImported, names map[core.ID]string) {
+func (x *export) addStay(table *sheet, s *nights.Stay, f core.StayImported, names map[core.ID]string) {
 	var guests []string
 	for _, id := range f.People {
 		guests, table.people = append(guests, cmp.Or(names[id], "Guest "+id.String())), append(table.people, id.String())
@@ -155,6 +121,6 @@ func (x *export) addStay(table *sheet, s *bookings.Stay, f core.StayImported, na
 	host := x.members[s.HostID]
 	table.add(strings.Join(guests, " & "), s.GuestOrg, x.Reference.StaffGroupLabel(s.Group), host.Name, host.Contact.Email, s.HostOrg,
 		s.Title, s.Room.String(), f.Outcode, f.Area, strings.Join(f.Included.Names(), "; "), f.Nights.From.String(), f.Nights.To.String(),
-		report.Number(f.Nights.Nights()), report.If(f.Total == 0, report.Pounds(f.Week)), report.If(f.Total > 0, report.Pounds(f.Total)),
+		report.NumberOrBlank(f.Nights.Nights()), report.StringIf(f.Total == 0, report.PlainPounds(f.Week)), report.StringIf(f.Total > 0, report.PlainPounds(f.Total)),
 		"Confirmed")
 }

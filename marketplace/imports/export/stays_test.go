@@ -22,7 +22,7 @@ const stayHeadings = "Guest,Host,Postcode,Moved in,Moved out,Weekly rent\n"
 func TestOldStaysCountWithoutNamesOrSavings(t *testing.T) {
 	s, list := found(t, march), string(must(os.ReadFile("../../../docs/examples/stays.csv")))
 	s.load(intake.Stays, "pilot.csv", list)
-	want := nights.NightsRow{Nights: 112, NoAverage: 112, NotedLater: 112, People: 5, Rooms: 3, Stays: 5, Rent: 129950, Average: 129950}
+	want := nights.Row{Nights: 112, NoAverage: 112, NotedLater: 112, People: 5, Rooms: 3, Stays: 5, Rent: 129950, Average: 129950}
 	expect.Equal(t, s.total(), want)
 	expect.Len(t, must(s.KnownArrivals(t.Context())), 0)
 	expect.Len(t, s.rooms(), 0)
@@ -53,7 +53,7 @@ func TestARecentGuestCanBeErased(t *testing.T) {
 	s, list := withRooms(t, march), stayHeadings+"Ada Osei,Nora Field,GU2,2037-04-01,2037-04-08,63\n"
 	s.now = march.AddDate(0, 2, 0)
 	s.load(intake.Stays, "a.csv", list)
-	stay := must(s.Stays(t.Context(), nights.NightsFilter{}))[0]
+	stay := must(s.Stays(t.Context(), nights.Filter{}))[0]
 	expect.Equal(t, stay.Guest, "Ada Osei")
 	expect.Equal(t, stay.Rent(), 6300)
 	expect.Equal(t, stay.Saving() > 0, true)
@@ -65,7 +65,7 @@ func TestARecentGuestCanBeErased(t *testing.T) {
 	expect.Contains(t, core.Sentence(err), "already been imported")
 	s.do(amend.EraseSubject{Subject: stay.Persons[0]})
 	s.load(intake.Stays, "a.csv", list+"Ada Osei,Omar Hale,GU1,2037-04-08,2037-04-15,63")
-	for _, stay := range must(s.Stays(t.Context(), nights.NightsFilter{})) {
+	for _, stay := range must(s.Stays(t.Context(), nights.Filter{})) {
 		expect.Equal(t, stay.Guest, "")
 	}
 	expect.Equal(t, s.total().Nights, 14)
@@ -154,7 +154,7 @@ func FuzzRowOfStays(f *testing.F) {
 		table.Rows[0].Cells = []string{guest, from, nights, rent}
 		for _, c := range must(intake.PlanStays(t.Context(), s.Store, table, mapping, intake.Answers{Org: "RA2", Today: march}, "")).Commands {
 			stay := c.(imports.ImportStay).Stay
-			expect.Equal(t, new(imports.Counted(&stay, &core.System{}, 0)).Rent(), stay.Total)
+			expect.Equal(t, new(imports.CountedStay(&stay, &core.System{}, 0)).Rent(), stay.Total)
 		}
 	})
 }
@@ -178,9 +178,9 @@ func TestDatesAndRentsAsPeopleTypeThem(t *testing.T) {
 		fortnight + "70\nBea Moyo,03/20/2023,04/05/2023,70": "0 £0.00 2",
 	} {
 		p := s.plan(intake.Stays, "a.csv", "Guest,Check in,Check out,Rent\nAda Osei,"+rows)
-		var sum nights.NightsRow
+		var sum nights.Row
 		for _, c := range p.Commands {
-			stay := imports.Counted(new(c.(imports.ImportStay).Stay), &core.System{}, 0)
+			stay := imports.CountedStay(new(c.(imports.ImportStay).Stay), &core.System{}, 0)
 			sum.Nights, sum.Rent = sum.Nights+stay.Paid.Nights(), sum.Rent+stay.Rent()
 		}
 		expect.Equal(t, fmt.Sprint(sum.Nights, sum.Rent, len(p.Rejected)), want, rows)
@@ -190,7 +190,7 @@ func TestDatesAndRentsAsPeopleTypeThem(t *testing.T) {
 func TestAStaysDatesMayBeHeadedInThePresentTense(t *testing.T) {
 	p := withRooms(t, march).plan(intake.Stays, "a.csv", "Guest,Arrives,Leaves,Weekly rent\nAda Osei,01/03/2023,15/03/2023,70")
 	expect.Len(t, p.Commands, 1)
-	expect.Equal(t, imports.Counted(new(p.Commands[0].(imports.ImportStay).Stay), &core.System{}, 0).Paid.Nights(), 14)
+	expect.Equal(t, imports.CountedStay(new(p.Commands[0].(imports.ImportStay).Stay), &core.System{}, 0).Paid.Nights(), 14)
 }
 
 func TestRequestsSentOneAtATimeAreWithdrawnWithTheirList(t *testing.T) {

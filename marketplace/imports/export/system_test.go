@@ -74,8 +74,8 @@ func (s *system) undo(name string) intake.Undone {
 
 func (s *system) do(c command.Command) command.Receipt { return must(s.Do(s.t.Context(), c)) }
 
-func (s *system) total() nights.NightsRow {
-	return append(must(s.Nights(s.t.Context(), nights.NightsFilter{})), nights.NightsRow{})[0]
+func (s *system) total() nights.Row {
+	return append(must(s.Nights(s.t.Context(), nights.Filter{})), nights.Row{})[0]
 }
 
 func (s *system) arrivals() []guests.ArrivalRow {

@@ -205,9 +205,9 @@ func (h *recordsHistory) enterAgain(g *guest) core.ID {
 
 func (h *recordsHistory) merge(g *guest, duplicate core.ID) {
 	h.note("%s is entered twice, and merged", g.family)
-	var said written.Choices
+	var said written.MergeChoices
 	h.do(amend.SamePerson{Arrival: h.recordsOf(g)[0], Other: duplicate, Choices: &said})
-	g.losesTerms = g.losesTerms || slices.ContainsFunc(said.Found, func(d written.Difference) bool {
+	g.losesTerms = g.losesTerms || slices.ContainsFunc(said.Found, func(d written.MergeDifference) bool {
 		return d.Label == "Payment terms" || h.hasLimit && strings.Contains(d.Label, "limit on what the trust pays")
 	})
 }

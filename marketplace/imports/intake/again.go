@@ -16,17 +16,8 @@ import (
 	"settle.example/settle/marketplace/imports/reimport"
 )
 
-// inspect reads the store, and writes nothing.
-func inspect(ctx context.Context, store IntakeStore, read func(command.View) error) error {
-	_, err := store.Do(ctx, inspection(read))
-	if ctx.Err() != nil {
-		return stopped(ctx.Err())
-	}
-	return err
-}
-
 // recall reads what is known of earlier imports of the plan's list.
-func (p *Plan) recall(ctx context.Context, store IntakeStore) error {
+func (p *Plan) recall(ctx context.Context, store Store) error {
 	var headings []string
 	for _, c := range p.Reading.Columns {
 		// A form of offers is known by its question about help, so that other questions can be added.
@@ -49,7 +40,7 @@ func (p *Plan) recall(ctx context.Context, store IntakeStore) error {
 const answeredSince = "has been replaced by a later answer that is already in Settle"
 
 // dropOldValues takes out of each row whatever would undo a later change. It returns the rows that still count.
-func (p *Plan) dropOldValues(ctx context.Context, store IntakeStore, rows []row) (kept []row, _ error) {
+func (p *Plan) dropOldValues(ctx context.Context, store Store, rows []row) (kept []row, _ error) {
 	var outdated []*Row
 	for batch := range slices.Chunk(rows, batchRows) {
 		err := inspect(ctx, store, func(v command.View) error {
@@ -287,7 +278,7 @@ func (c laterAnswers) Decide(v command.View) (drafts []core.Draft, _ error) {
 }
 
 // noteAnswers follows the plan's commands. It leaves out the answers that those recorded, which an undo must forget.
-func (p *Plan) noteAnswers(ctx context.Context, store IntakeStore) error {
+func (p *Plan) noteAnswers(ctx context.Context, store Store) error {
 	recorded := map[core.FormAnswer]bool{}
 	for _, a := range p.answers {
 		recorded[a] = true

@@ -107,19 +107,19 @@ func (w *trust) plan(what, file, text string) ([]*intake.Plan, func() error, err
 	case "rooms":
 		o := intake.RoomsBy(w.ref)
 		o.Answers = a
-		p, err = intake.IntakeRooms(ctx, w.here, table, o)
+		p, err = intake.PlanRooms(ctx, w.here, table, o)
 	case "hosts":
 		o := intake.RoomsBy(w.ref)
 		o.Answers = a
-		p, err = intake.RoomsAndHosts(ctx, w.here, table, o)
+		p, err = intake.PlanRoomsAndHosts(ctx, w.here, table, o)
 	case "stays":
 		p, err = intake.PlanStays(ctx, w.here, table, nil, a, "")
 	case "arrivals":
 		o := intake.ArrivalsBy(w.ref)
 		o.Answers = a
-		p, err = intake.IntakeArrivals(ctx, w.here, table, o)
+		p, err = intake.PlanArrivals(ctx, w.here, table, o)
 	default:
-		p, err = intake.IntakeDirectory(ctx, w.here, table, nil, a)
+		p, err = intake.PlanDirectory(ctx, w.here, table, nil, a)
 	}
 	if err == nil && slices.Contains(p.Asks, intake.AskSupply) && !w.givesNoType {
 		defer func(was map[string]string) { w.all = was }(w.all)

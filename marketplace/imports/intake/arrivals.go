@@ -41,9 +41,9 @@ type ArrivalOptions struct {
 	Language func(name string) (code string, ok bool)
 }
 
-// IntakeArrivals plans an import of arrivals with a dry run, and changes nothing. Names, contacts and unrecognised values are
+// PlanArrivals plans an import of arrivals with a dry run, and changes nothing. Names, contacts and unrecognised values are
 // sealed to the leads of the arrival's organisation.
-func IntakeArrivals(ctx context.Context, store IntakeStore, t *Table, o ArrivalOptions) (*Plan, error) {
+func PlanArrivals(ctx context.Context, store Store, t *Table, o ArrivalOptions) (*Plan, error) {
 	read, err := readingFor(t, ArrivalColumns, o.Mapping, o.Answers)
 	if err != nil {
 		return nil, err

@@ -33,7 +33,7 @@ func arrivalOptions() intake.ArrivalOptions {
 
 func planArrivals(t testing.TB, s store, table *intake.Table) *intake.Plan {
 	t.Helper()
-	p, err := intake.IntakeArrivals(context.Background(), s, table, arrivalOptions())
+	p, err := intake.PlanArrivals(context.Background(), s, table, arrivalOptions())
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -189,9 +189,9 @@ func FuzzRows(f *testing.F) {
 			var p *intake.Plan
 			var err error
 			if strings.Contains(header, "outcode") {
-				p, err = intake.IntakeRooms(context.Background(), s, table, intake.RoomOptions{Position: func(string) (lat, lon float64, ok bool) { return 51, 0, true }})
+				p, err = intake.PlanRooms(context.Background(), s, table, intake.RoomOptions{Position: func(string) (lat, lon float64, ok bool) { return 51, 0, true }})
 			} else {
-				p, err = intake.IntakeArrivals(context.Background(), s, table, arrivalOptions())
+				p, err = intake.PlanArrivals(context.Background(), s, table, arrivalOptions())
 			}
 			if err != nil {
 				t.Fatal(err)

@@ -135,7 +135,7 @@ func mapByName(header []string, columns []Column) Mapping {
 			if exact == 1 {
 				names = append(names, c.Aliases...)
 			}
-			if i := find(byName, taken, names); i >= 0 {
+			if i := columnByName(byName, taken, names); i >= 0 {
 				m[c.Field] = i
 				taken[i] = true
 			}
@@ -144,7 +144,7 @@ func mapByName(header []string, columns []Column) Mapping {
 	return m
 }
 
-func find(byName map[string][]int, taken map[int]bool, names []string) int {
+func columnByName(byName map[string][]int, taken map[int]bool, names []string) int {
 	for _, name := range names {
 		for _, i := range byName[name] {
 			if !taken[i] {
@@ -155,8 +155,8 @@ func find(byName map[string][]int, taken map[int]bool, names []string) int {
 	return -1
 }
 
-// found lists the columns of a file, at most a dozen.
-func found(header []string) string {
+// headingsFound lists the columns of a file, at most a dozen.
+func headingsFound(header []string) string {
 	const most = 12
 	var names []string
 	for _, h := range header {

@@ -22,9 +22,9 @@ const maxDirectoryRows = 2000
 // aboutRecruits matches the headings of a list of arrivals that was chosen by mistake.
 var aboutRecruits = regexp.MustCompile(`\b(flight|landing|lands|arrival|arrives|airport|passport|birth|dob|candidate)\b`)
 
-// IntakeDirectory plans an import of directory entries with a dry run, and changes nothing. A nil mapping is detected. The
+// PlanDirectory plans an import of directory entries with a dry run, and changes nothing. A nil mapping is detected. The
 // organisation "system" is the whole system.
-func IntakeDirectory(ctx context.Context, store IntakeStore, t *Table, m Mapping, a Answers) (*Plan, error) {
+func PlanDirectory(ctx context.Context, store Store, t *Table, m Mapping, a Answers) (*Plan, error) {
 	if len(t.Rows) > maxDirectoryRows {
 		return nil, invalid("%s has more than %s rows. Keep only the entries that new colleagues need.", t.Name, thousands(maxDirectoryRows))
 	}

@@ -46,7 +46,7 @@ func directoryCells(it directory.Item) []string {
 	return []string{it.Name, it.Category.Label(), it.Description, it.Phone, it.Email, it.Website, it.Address, it.Date.String(), it.Times, it.ID.String()}
 }
 
-// DirectoryTable returns headings and rows that [IntakeDirectory] reads. Without the trust, any trust can import them.
+// DirectoryTable returns headings and rows that [PlanDirectory] reads. Without the trust, any trust can import them.
 func DirectoryTable(items []directory.Item, withTrust bool) [][]string {
 	rows := make([][]string, 0, len(items)+1)
 	for _, it := range slices.Concat([]directory.Item{{}}, items) {

@@ -1,7 +1,7 @@
 // Package intake imports CSV and XLSX files of rooms, their unavailable dates, arrivals, stays, members and volunteers' offers.
 //
 // [ReadList] finds the [Table] in a file, whatever its encoding, separator and position. [Understand] detects its
-// columns, and the user may correct them. [IntakeRooms], [IntakeArrivals] and [IntakeOffers] make a dry run and return
+// columns, and the user may correct them. [PlanRooms], [PlanArrivals] and [PlanOffers] make a dry run and return
 // a [Plan]. That describes each rejected row, each changed record ([Plan.Changes]) and each possible duplicate
 // ([Plan.Alike]). [Plan.Apply] executes it in transactions of 500 rows. [Plan.WriteRejects] writes the rejected rows to
 // a file that can be corrected and imported again.
@@ -86,7 +86,7 @@
 // the same reference and part of the name, likewise. Each arrival matches at most one row. Other rows create new
 // arrivals: a duplicate is easy to fix, but a wrong merge leaves somebody without a bed.
 //
-// Members are known by their email address ([IntakePeople]). A room or offer without a reference is known by its member.
+// Members are known by their email address ([PlanPeople]). A room or offer without a reference is known by its member.
 // [SignUps] reads one list as all three. [ReadList] also reads offer emails, as the rows of such a list.
 //
 // [amend.SamePerson] makes two arrivals one: those of [Plan.Alike], whose Arrival is known once the plan is applied.

@@ -24,14 +24,14 @@ func read(t testing.TB, text string) *intake.Table {
 	return table
 }
 
-// planInHomes is [IntakeRooms] for a user who answers that rooms without a host or type are in homes.
-func planInHomes(ctx context.Context, s intake.IntakeStore, table *intake.Table, o intake.RoomOptions) (*intake.Plan, error) {
-	p, err := intake.IntakeRooms(ctx, s, table, o)
+// planInHomes is [PlanRooms] for a user who answers that rooms without a host or type are in homes.
+func planInHomes(ctx context.Context, s intake.Store, table *intake.Table, o intake.RoomOptions) (*intake.Plan, error) {
+	p, err := intake.PlanRooms(ctx, s, table, o)
 	if err != nil || !slices.Contains(p.Asks, intake.AskSupply) {
 		return p, err
 	}
 	o.All = withHomes(o.All)
-	return intake.IntakeRooms(ctx, s, table, o)
+	return intake.PlanRooms(ctx, s, table, o)
 }
 
 func planRooms(t testing.TB, s store, text string, o intake.RoomOptions) *intake.Plan {
@@ -302,7 +302,7 @@ func TestImportIsStopped(t *testing.T) {
 	if got := p.Result(); got != (intake.Result{Accepted: 600, Unchanged: 500}) {
 		t.Errorf("to go on comes to %v", got)
 	}
-	if _, err := intake.IntakeRooms(ctx, s, read(t, b.String()), intake.RoomOptions{}); err == nil || err.Error() != "The import was stopped. Nothing was changed." {
+	if _, err := intake.PlanRooms(ctx, s, read(t, b.String()), intake.RoomOptions{}); err == nil || err.Error() != "The import was stopped. Nothing was changed." {
 		t.Errorf("a plan that is stopped says %v", err)
 	}
 }

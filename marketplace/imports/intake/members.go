@@ -26,14 +26,14 @@ var PeopleColumns = []Column{
 	{"roles", "Roles", []string{"settle roles", "settle role", "role"}, false},
 }
 
-// IntakePeople plans an import of hosts and volunteers with a dry run, and changes nothing. An email address says who is who,
+// PlanPeople plans an import of hosts and volunteers with a dry run, and changes nothing. An email address says who is who,
 // so namesakes are two people. m is nil to detect the columns.
-func IntakePeople(ctx context.Context, store IntakeStore, t *Table, m Mapping, a Answers) (*Plan, error) {
-	return planPeople(ctx, store, t, m, a, nil)
+func PlanPeople(ctx context.Context, store Store, t *Table, m Mapping, a Answers) (*Plan, error) {
+	return planKnownPeople(ctx, store, t, m, a, nil)
 }
 
-// planPeople is [IntakePeople] for a list in which the members on some lines are already known.
-func planPeople(ctx context.Context, store IntakeStore, t *Table, m Mapping, a Answers, known map[int]*members.KnownMember) (*Plan, error) {
+// planKnownPeople is [PlanPeople] for a list in which the members on some lines are already known.
+func planKnownPeople(ctx context.Context, store Store, t *Table, m Mapping, a Answers, known map[int]*members.KnownMember) (*Plan, error) {
 	read, err := readingFor(t, PeopleColumns, m, a)
 	if err != nil {
 		return nil, err
@@ -62,13 +62,13 @@ func planPeople(ctx context.Context, store IntakeStore, t *Table, m Mapping, a A
 }
 
 // Members returns the members whom a plan of people has matched or added. Call it after Apply.
-func (p *Plan) Members(ctx context.Context, store IntakeStore) ([]members.KnownMember, error) {
-	theMembers, err := indexMembers(ctx, store)
+func (p *Plan) Members(ctx context.Context, store Store) ([]members.KnownMember, error) {
+	index, err := indexMembers(ctx, store)
 	var all []members.KnownMember
 	for _, c := range p.people {
-		if m := theMembers.withEmail(c.Email); m != nil {
+		if m := index.withEmail(c.Email); m != nil {
 			all = append(all, *m)
-		} else if m := theMembers.withName(c.Name, c.Org, c.Email); m != nil {
+		} else if m := index.withName(c.Name, c.Org, c.Email); m != nil {
 			all = append(all, *m)
 		}
 	}
@@ -285,78 +285,4 @@ func rolesIn(cell string) (roles core.Roles, other string) {
 		}
 	}
 	return roles, other
-}
-
-// memberIndex finds members by the details that this computer can read.
-type memberIndex struct {
-	byEmail map[string]*members.KnownMember
-	byName  map[string][]*members.KnownMember // by organisation and wordsOf
-	byID    map[core.ID]*members.KnownMember  // also by those of merged records
-	invited map[core.ID]bool                  // to use Settle, or already using it
-	erased  erasedMembers
-	mayAdd  bool
-	isLead  bool
-}
-
-// inspection is a command that reads the view. It writes nothing.
-type inspection func(command.View) error
-
-// Decide implements [command.Command].
-func (read inspection) Decide(v command.View) ([]core.Draft, error) { return nil, read(v) }
-
-func indexMembers(ctx context.Context, store IntakeStore) (*memberIndex, error) {
-	x := &memberIndex{byEmail: map[string]*members.KnownMember{}, byName: map[string][]*members.KnownMember{}}
-	var all []members.KnownMember
-	_, err := store.Do(ctx, inspection(func(v command.View) (err error) {
-		roles := v.Actor().Roles
-		x.isLead = roles.Has(core.RoleLead)
-		x.mayAdd = roles.Has(core.RoleCoordinator) || roles.Has(core.RoleRegistrar) && roles.Has(core.RoleLead)
-		x.invited = map[core.ID]bool{}
-		for _, i := range v.System().Invitations {
-			x.invited[i.Person] = true
-		}
-		if all, err = imports.KnownMembers(v); err != nil {
-			return err
-		}
-		if err := x.erased.read(v); err != nil {
-			return err
-		}
-		return x.erased.readAdded(v, all)
-	}))
-	if ctx.Err() != nil {
-		return nil, stopped(ctx.Err())
-	}
-	x.byID = map[core.ID]*members.KnownMember{}
-	for i := range all {
-		m := &all[i]
-		if m.Name == "" || x.erased.has(m.ID) { // the founder's name cannot be erased
-			continue
-		}
-		for _, record := range append([]members.KnownMember{*m}, m.Duplicates...) {
-			x.byID[record.ID] = m
-		}
-		for _, name := range everyName(m) {
-			if key := m.Org + " " + wordsOf(name); !slices.Contains(x.byName[key], m) {
-				x.byName[key] = append(x.byName[key], m)
-			}
-		}
-		for _, email := range m.Emails {
-			if x.byEmail[email] == nil || strings.EqualFold(m.Contact.Email, email) {
-				x.byEmail[email] = m
-			}
-		}
-	}
-	return x, err
-}
-
-func (x *memberIndex) withEmail(email string) *members.KnownMember {
-	return x.byEmail[strings.ToLower(email)]
-}
-
-// withName returns the only member with a name, unless the row and the member have different email addresses.
-func (x *memberIndex) withName(name, org, email string) *members.KnownMember {
-	if all := x.byName[org+" "+wordsOf(name)]; len(all) == 1 && (email == "" || all[0].Contact.EmailIn.IsZero()) {
-		return all[0]
-	}
-	return nil
 }

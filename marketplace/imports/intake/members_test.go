@@ -28,7 +28,7 @@ func TestWhoIsWhoInAListOfPeople(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			s := storeOf(markettest.NewWorld(t))
 			list := read(t, "Name,Email,Mobile,Roles\n"+tc.rows+"\n")
-			p, err := intake.IntakePeople(t.Context(), s, list, nil, intake.Answers{Org: "RA2"})
+			p, err := intake.PlanPeople(t.Context(), s, list, nil, intake.Answers{Org: "RA2"})
 			expect.NoError(t, err)
 			var people []string
 			for _, c := range p.Commands {
@@ -39,7 +39,7 @@ func TestWhoIsWhoInAListOfPeople(t *testing.T) {
 			expect.Equal(t, len(p.Rejected) > 0, tc.refused != "")
 			expect.Contains(t, fmt.Sprint(p.Rejected), tc.refused)
 			apply(t, s, p)
-			again, err := intake.IntakePeople(t.Context(), s, list, nil, intake.Answers{Org: "RA2"})
+			again, err := intake.PlanPeople(t.Context(), s, list, nil, intake.Answers{Org: "RA2"})
 			expect.NoError(t, err)
 			expect.Equal(t, again.Accepted(), 0)
 		})
@@ -54,7 +54,7 @@ func TestARoleColumnOnlyMakesHostsAndVolunteers(t *testing.T) {
 		{"Lead and volunteer", "Registrar"}: {volunteer, host | volunteer},
 	} {
 		list := read(t, "Name,Email,Role\nAnn Lee,a@example.org,"+cells[0]+"\nBen Cole,b@example.org,"+cells[1]+"\n")
-		p, err := intake.IntakePeople(t.Context(), storeOf(markettest.NewWorld(t)), list, nil, intake.Answers{Org: "RA2"})
+		p, err := intake.PlanPeople(t.Context(), storeOf(markettest.NewWorld(t)), list, nil, intake.Answers{Org: "RA2"})
 		expect.NoError(t, err)
 		expect.Len(t, p.Commands, 2, cells)
 		for i, c := range p.Commands {
@@ -66,7 +66,7 @@ func TestARoleColumnOnlyMakesHostsAndVolunteers(t *testing.T) {
 func TestALeadAloneCannotImportPeople(t *testing.T) {
 	lead := storeOf(markettest.NewWorld(t))
 	lead.d = lead.w.Join("Tom Price", "RA2", core.RoleLead)
-	_, err := intake.IntakePeople(t.Context(), lead, read(t, "Name,Email\nAnn Lee,a@example.org\n"), nil, intake.Answers{Org: "RA2"})
+	_, err := intake.PlanPeople(t.Context(), lead, read(t, "Name,Email\nAnn Lee,a@example.org\n"), nil, intake.Answers{Org: "RA2"})
 	expect.Equal(t, core.CodeOf(err), core.NotAllowed)
 }
 

@@ -50,8 +50,8 @@ func wordsOf(name string) string {
 	return strings.Join(words, " ")
 }
 
-// Volunteers finds members by name, or else by a former name, ignoring case, accents and word order.
-func Volunteers(members []query.MemberRow) func(name, org string) (core.ID, error) {
+// volunteerFinder finds members by name, or else by a former name, ignoring case, accents and word order.
+func volunteerFinder(members []query.MemberRow) func(name, org string) (core.ID, error) {
 	type who struct{ name, org string }
 	known, former := map[who][]core.ID{}, map[who][]core.ID{}
 	for i := range members {
@@ -78,8 +78,8 @@ func Volunteers(members []query.MemberRow) func(name, org string) (core.ID, erro
 	}
 }
 
-// IntakeOffers plans an import of offers with a dry run, and changes nothing.
-func IntakeOffers(ctx context.Context, store IntakeStore, t *Table, o OfferOptions) (*Plan, error) {
+// PlanOffers plans an import of offers with a dry run, and changes nothing.
+func PlanOffers(ctx context.Context, store Store, t *Table, o OfferOptions) (*Plan, error) {
 	read, err := readingFor(t, OfferColumns, o.Mapping, o.Answers)
 	if err != nil {
 		return nil, err
@@ -150,8 +150,8 @@ func (r *offerReader) offer() imports.ImportOffer {
 			title = strings.TrimSuffix(kind+": "+title, ": ")
 		}
 	}
-	if typed := title + "\n" + note; guests.Hide(typed) != typed { // here too, so that a row is compared with what was saved
-		title, note = guests.Hide(title), guests.Hide(note)
+	if typed := title + "\n" + note; guests.HideContacts(typed) != typed { // here too, so that a row is compared with what was saved
+		title, note = guests.HideContacts(title), guests.HideContacts(note)
 		r.warn("Settle has left phone numbers and email addresses out of this offer, because every member can read it.")
 	}
 	awaited, waits := r.o.awaited[r.who(volunteer, org)]

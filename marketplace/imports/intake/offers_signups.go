@@ -112,7 +112,7 @@ const seatsKey = "capacity:seats"
 func isAboutSeats(heading string) bool { return strings.Contains(written.Fold(heading), "seat") }
 
 // addSeats uses both "Seats" and "Maximum people", which otherwise compete for one field.
-func (m Mapping) addSeats(t *Table, all []intakeMatch, taken map[int]bool, points []float64) {
+func (m Mapping) addSeats(t *Table, all []columnMatch, taken map[int]bool, points []float64) {
 	first, ok := m["capacity"]
 	if !ok {
 		return

@@ -34,7 +34,7 @@ func planOffers(t testing.TB, s store, members []query.MemberRow, text string) *
 	if err != nil {
 		t.Fatal(err)
 	}
-	p, err := intake.IntakeOffers(context.Background(), s, read(t, text), intake.OffersBy(ref, members))
+	p, err := intake.PlanOffers(context.Background(), s, read(t, text), intake.OffersBy(ref, members))
 	if err != nil {
 		t.Fatal(err)
 	}

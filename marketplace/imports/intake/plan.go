@@ -42,7 +42,7 @@ type Plan struct {
 	Cautions  []string // for the top of the preview: what Settle would not guess, and what packs will lack
 	Asks      []string // the fields of [Answers.All] whose answers matter to this list
 	Questions []Question
-	Hosts     *Plan // see [RoomsAndHosts]; nil if there are none to add or correct
+	Hosts     *Plan // see [PlanRoomsAndHosts]; nil if there are none to add or correct
 
 	OtherNames  []OtherName  // whether or not they have an answer
 	OtherRooms  []OtherRoom  // the same
@@ -186,7 +186,7 @@ func (p *Plan) remark(r *Row, text string) { p.Remarks = append(p.Remarks, Remar
 // gather parses the rows and makes a dry run of each. read returns a row's reader, with any error, its command, and its
 // import key, which must be unique. one names the kind of record. The key is zero, in the command too, if the row has
 // no stable reference; a row number is not one.
-func (p *Plan) gather(ctx context.Context, store IntakeStore, one string, read func(*Row) (*reader, command.Command, [16]byte)) error {
+func (p *Plan) gather(ctx context.Context, store Store, one string, read func(*Row) (*reader, command.Command, [16]byte)) error {
 	p.one = one
 	rows, seen := p.parse(read)
 	err := useFormerKeys(ctx, store, rows, seen)
@@ -355,7 +355,7 @@ func (p *Plan) screen() []*Row {
 }
 
 // try makes a dry run of the rows.
-func (p *Plan) try(ctx context.Context, store IntakeStore, rows []row) error {
+func (p *Plan) try(ctx context.Context, store Store, rows []row) error {
 	for len(rows) > 0 {
 		if err := ctx.Err(); err != nil {
 			return stopped(err)
@@ -365,7 +365,7 @@ func (p *Plan) try(ctx context.Context, store IntakeStore, rows []row) error {
 		for i := range batch {
 			batch[i] = watched{rows[i].command, &rows[i], p.Reading.reference}
 		}
-		results, _, err := run(ctx, store, batch, func(b command.Batch) command.Command { return command.Preview(b) })
+		results, _, err := runBatch(ctx, store, batch, func(b command.Batch) command.Command { return command.Preview(b) })
 		if err != nil {
 			return err
 		}
@@ -473,8 +473,8 @@ type outcome struct {
 	request bool // see leavesRequest
 }
 
-// run does commands in one transaction, as the command that as makes of their batch.
-func run(ctx context.Context, store IntakeStore, all []command.Command, as func(command.Batch) command.Command) ([]outcome, command.Receipt, error) {
+// runBatch does commands in one transaction, as the command that as makes of their batch.
+func runBatch(ctx context.Context, store Store, all []command.Command, as func(command.Batch) command.Command) ([]outcome, command.Receipt, error) {
 	outcomes := make([]outcome, len(all))
 	batch := command.Batch{Commands: all, Each: func(i int, drafts []core.Draft, err error) {
 		outcomes[i] = outcome{drafts: len(drafts), birth: len(drafts) > 0 && recordOf(drafts).IsZero(), err: err}

@@ -70,7 +70,7 @@ func (w *trust) scheme() []string {
 	for _, a := range must(w.here.Arrivals(w.t.Context(), guests.ArrivalFilter{Closed: true}))(w) {
 		all = append(all, fmt.Sprintln(a.Name, a.At, a.Closed, a.BedGap.Nights))
 	}
-	for _, s := range must(w.here.Stays(w.t.Context(), nights.NightsFilter{}))(w) {
+	for _, s := range must(w.here.Stays(w.t.Context(), nights.Filter{}))(w) {
 		all = append(all, fmt.Sprintln(s.Guest, s.Paid, s.Rent(), s.Area, s.HostID.IsZero()))
 	}
 	slices.Sort(all)

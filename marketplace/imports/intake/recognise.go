@@ -17,7 +17,7 @@ import (
 )
 
 // recognise matches rows to stored records and sets the ids in their commands. It returns the rows for the dry run.
-func (p *Plan) recognise(ctx context.Context, store IntakeStore, rows []row) ([]row, error) {
+func (p *Plan) recognise(ctx context.Context, store Store, rows []row) ([]row, error) {
 	if len(rows) == 0 {
 		return rows, nil
 	}
@@ -75,7 +75,7 @@ func (p *Plan) recogniseArrivals(d *arrivalIndex, others *otherTrusts, rows []ro
 	}
 	dropShared(people)
 	found, record := make([]bool, len(rows)), make([]int, len(rows))
-	for _, rule := range rules {
+	for _, rule := range arrivalRules {
 		for i := range rows {
 			if found[i] {
 				continue
@@ -183,7 +183,7 @@ func keepBetter(c *imports.ImportArrival, known *amend.KnownArrival, row, here *
 	if was.Reference != "" && c.Facts.Import != known.Import || is.Reference == known.Arrival.String() {
 		is.Reference = ""
 	}
-	if len(row.words) == 0 || shared(row.words, here.words) < len(row.words) {
+	if len(row.words) == 0 || sharedWords(row.words, here.words) < len(row.words) {
 		return
 	}
 	name := nameOf(is)
@@ -214,7 +214,7 @@ func (d *arrivalIndex) alike(p *person) *amend.KnownArrival {
 	if i, ok := d.nearest(p); ok {
 		return &d.known[i]
 	}
-	if i, ok := d.keys[p.key]; ok && !d.taken[i] && shared(p.words, d.who[i].words) > 0 {
+	if i, ok := d.keys[p.key]; ok && !d.taken[i] && sharedWords(p.words, d.who[i].words) > 0 {
 		return &d.known[i]
 	}
 	if i, ok := d.nearestWhere(p, func(i int) bool { return !d.known[i].Closed && p.within(&d.who[i], sameJourney) }); ok {
@@ -225,7 +225,7 @@ func (d *arrivalIndex) alike(p *person) *amend.KnownArrival {
 
 // recogniseRooms finds rooms by organisation, outcode and title where their rows have no reference. Of several that are
 // called the same it is the one with the same rent, else the next.
-func (p *Plan) recogniseRooms(ctx context.Context, store IntakeStore, rows []row) error {
+func (p *Plan) recogniseRooms(ctx context.Context, store Store, rows []row) error {
 	type place struct{ org, outcode, title string }
 	var known map[place][]rooms.RoomRow
 	for i := range rows {
@@ -258,7 +258,7 @@ func (p *Plan) recogniseRooms(ctx context.Context, store IntakeStore, rows []row
 }
 
 // recogniseOffers finds offers by volunteer and kind where their rows have no reference.
-func recogniseOffers(ctx context.Context, store IntakeStore, rows []row) error {
+func recogniseOffers(ctx context.Context, store Store, rows []row) error {
 	type help struct {
 		volunteer core.ID
 		kind      core.OfferKind

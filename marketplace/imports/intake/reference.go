@@ -54,7 +54,7 @@ func ArrivalsBy(ref *assets.Reference) ArrivalOptions {
 // among the members.
 func OffersBy(ref *assets.Reference, members []query.MemberRow) OfferOptions {
 	n := namesIn(ref)
-	return OfferOptions{Volunteer: Volunteers(members), Trust: n.trust, Airport: airportBy(ref), AirportNamed: n.airport, Language: n.language}
+	return OfferOptions{Volunteer: volunteerFinder(members), Trust: n.trust, Airport: airportBy(ref), AirportNamed: n.airport, Language: n.language}
 }
 
 func airportBy(ref *assets.Reference) func(code string) bool {

@@ -32,9 +32,9 @@ func ReadRents(path, sheet string, rates bool) (*rentcap.File, error) {
 		return nil, cannotOpen(path, err)
 	}
 	defer func() { _ = file.Close() }() // it was only read
-	stream := bufio.NewReaderSize(file, MaxLine)
-	if start, _ := stream.Peek(MaxLine); Starts(start) {
-		f, err := ShadowlistRead(filepath.Base(path), stream)
+	stream := bufio.NewReaderSize(file, MaxShadowLine)
+	if start, _ := stream.Peek(MaxShadowLine); startsShadowList(start) {
+		f, err := ReadShadowList(filepath.Base(path), stream)
 		if err == nil {
 			f.RentsTo = rentsToIn(f.Name)
 		}

@@ -40,7 +40,7 @@ type RoomOptions struct {
 
 	checkArea func(outcode, named string) (area, warning string, err error) // set by RoomsBy
 	expected  map[string]imports.ImportPerson                               // set by SignUps
-	hosts     *Plan                                                         // set by [RoomsAndHosts]
+	hosts     *Plan                                                         // set by [PlanRoomsAndHosts]
 	onePass   bool                                                          // the same pass imports the people
 	photos    map[int][]core.RoomPhotoAdded                                 // set by SignUps
 }
@@ -50,9 +50,9 @@ const unlimitedNights = 1200
 
 const howToNameList = "If this is a different building, enter a list name, like “Oak House”. In settlectl, use --source."
 
-// IntakeRooms plans an import of rooms with a dry run, and changes nothing. A room goes live with its guards pending, and
+// PlanRooms plans an import of rooms with a dry run, and changes nothing. A room goes live with its guards pending, and
 // the leads manage it. A room over its area's cap, or without a rent, is rejected, but see [AskDraft].
-func IntakeRooms(ctx context.Context, store IntakeStore, t *Table, o RoomOptions) (*Plan, error) {
+func PlanRooms(ctx context.Context, store Store, t *Table, o RoomOptions) (*Plan, error) {
 	read, err := readingFor(t, RoomColumns, o.Mapping, o.Answers)
 	if err != nil {
 		return nil, err
@@ -228,7 +228,7 @@ func (r *reader) room(o RoomOptions) imports.ImportRoom {
 	r.roomChecks(&c)
 	c.Words = rooms.RoomWords{
 		Title: r.text("title"), HouseRules: r.text("house_rules"),
-		Description: strings.TrimSpace(r.texts("description")), Notes: r.householdNotes(),
+		Description: strings.TrimSpace(r.texts("description")), HouseholdNotes: r.householdNotes(),
 	}
 	c.Commutes = r.commutes(org)
 	return c

@@ -7,9 +7,9 @@ import (
 	"settle.example/settle/marketplace/imports"
 )
 
-// RoomsAndHosts is [IntakeRooms], but it also adds new hosts and corrects contact details, if the user may. One undo reverts both.
-func RoomsAndHosts(ctx context.Context, store IntakeStore, t *Table, o RoomOptions) (*Plan, error) {
-	alone, err := IntakeRooms(ctx, store, t, o)
+// PlanRoomsAndHosts is [PlanRooms], but it also adds new hosts and corrects contact details, if the user may. One undo reverts both.
+func PlanRoomsAndHosts(ctx context.Context, store Store, t *Table, o RoomOptions) (*Plan, error) {
+	alone, err := PlanRooms(ctx, store, t, o)
 	if err != nil || len(alone.newHosts) == 0 {
 		return alone, err
 	}
@@ -19,7 +19,7 @@ func RoomsAndHosts(ctx context.Context, store IntakeStore, t *Table, o RoomOptio
 	}
 	plan := func(ctx context.Context, expected map[string]imports.ImportPerson) (*Plan, error) {
 		o.expected, o.hosts = expected, hosts
-		p, err := IntakeRooms(ctx, store, t, o)
+		p, err := PlanRooms(ctx, store, t, o)
 		if err == nil {
 			p.takeHosts(hosts)
 		}
@@ -33,7 +33,7 @@ func RoomsAndHosts(ctx context.Context, store IntakeStore, t *Table, o RoomOptio
 }
 
 // planHosts reads the rows that have a new or corrected host as a list of people.
-func (p *Plan) planHosts(ctx context.Context, store IntakeStore, a Answers) (*Plan, error) {
+func (p *Plan) planHosts(ctx context.Context, store Store, a Answers) (*Plan, error) {
 	t, m := *p.table, Mapping{}
 	t.LeftOut = nil
 	t.Rows = slices.DeleteFunc(slices.Clone(t.Rows), func(r Row) bool { return !p.newHosts[r.Line] })
@@ -53,7 +53,7 @@ func (p *Plan) planHosts(ctx context.Context, store IntakeStore, a Answers) (*Pl
 		}
 	}
 	a.All, a.Columns = all, nil
-	return planPeople(ctx, store, &t, m, a, p.knownHosts)
+	return planKnownPeople(ctx, store, &t, m, a, p.knownHosts)
 }
 
 // changesLine reports whether a line updates a record. p may be nil.
@@ -80,7 +80,7 @@ func (p *Plan) takeHosts(hosts *Plan) {
 }
 
 // addHosts applies the plan's hosts, and then plans its rooms again, because they need their hosts' IDs.
-func (p *Plan) addHosts(ctx context.Context, store IntakeStore) error {
+func (p *Plan) addHosts(ctx context.Context, store Store) error {
 	if p.replan == nil {
 		return nil
 	}

@@ -22,7 +22,7 @@ import (
 // An office imports lists on 20 December 2026.
 type office struct {
 	ref      *assets.Reference
-	store    intake.IntakeStore
+	store    intake.Store
 	arrivals intake.ArrivalOptions
 	rooms    intake.RoomOptions
 	offers   intake.OfferOptions
@@ -53,11 +53,11 @@ func (o *office) plan(t *testing.T, kind string, data []byte) (*intake.Plan, err
 	case "arrivals":
 		options := o.arrivals
 		options.Answers = o.answers
-		return intake.IntakeArrivals(t.Context(), o.store, table, options)
+		return intake.PlanArrivals(t.Context(), o.store, table, options)
 	case "offers":
 		options := o.offers
 		options.Answers = o.answers
-		return intake.IntakeOffers(t.Context(), o.store, table, options)
+		return intake.PlanOffers(t.Context(), o.store, table, options)
 	}
 	options := o.rooms
 	if options.Answers = o.answers; kind == "unavailable" {
@@ -188,7 +188,7 @@ func TestAListWithoutYearsNeverMovesALanding(t *testing.T) {
 func TestThePlanKnowsThatNoCapIsInForce(t *testing.T) {
 	const list = "ref,host_org,outcode,lat,lon,rental_area,rent_week\nQ1,RA2,GU2,51,-1,Guildford,900\n"
 	for days, want := range map[core.Date]bool{0: false, 30: true} {
-		w := markettest.NewWorldWith(t, markettest.Options{Founding: func(f *rooms.Founding) { f.Cap.From += days }})
+		w := markettest.NewWorldWith(t, markettest.Options{Founding: func(f *rooms.SystemFounding) { f.Cap.From += days }})
 		p := planRooms(t, storeOf(w), list, intake.RoomOptions{})
 		expect.Len(t, p.Rejected, 1)
 		expect.Equal(t, p.NoCap, want)

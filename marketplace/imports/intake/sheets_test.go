@@ -52,7 +52,7 @@ func understood(t *testing.T, name string, data []byte) string {
 	if err != nil {
 		t.Fatal(err)
 	}
-	w := markettest.NewWorldWith(t, markettest.Options{Founding: func(f *rooms.Founding) {
+	w := markettest.NewWorldWith(t, markettest.Options{Founding: func(f *rooms.SystemFounding) {
 		for _, o := range ref.Organisations() {
 			if o.Until.IsZero() && !slices.ContainsFunc(f.Orgs, func(r members.RecordOrganisation) bool { return r.Code == o.Code }) {
 				f.Orgs = append(f.Orgs, members.RecordOrganisation{Code: o.Code, Name: o.Name, Type: core.OrgTrust})
@@ -71,7 +71,7 @@ func understood(t *testing.T, name string, data []byte) string {
 	case "arrivals":
 		o := intake.ArrivalsBy(ref)
 		o.Answers = answers
-		p, err = intake.IntakeArrivals(context.Background(), storeOf(w), table, o)
+		p, err = intake.PlanArrivals(context.Background(), storeOf(w), table, o)
 	case "rooms":
 		o := intake.RoomsBy(ref)
 		o.Answers = answers
@@ -80,7 +80,7 @@ func understood(t *testing.T, name string, data []byte) string {
 		_, s, members := theVolunteers(t)
 		o := intake.OffersBy(ref, members)
 		o.Answers = answers
-		p, err = intake.IntakeOffers(context.Background(), s, table, o)
+		p, err = intake.PlanOffers(context.Background(), s, table, o)
 	}
 	if err != nil {
 		t.Fatal(err)

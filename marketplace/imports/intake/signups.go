@@ -27,9 +27,9 @@ type SignUps struct {
 }
 
 // PlanSignUps makes a dry run. m and a are those of the list of people.
-func PlanSignUps(ctx context.Context, store IntakeStore, t *Table, m Mapping, a Answers) (s *SignUps, err error) {
+func PlanSignUps(ctx context.Context, store Store, t *Table, m Mapping, a Answers) (s *SignUps, err error) {
 	s = &SignUps{table: t, answers: a}
-	if s.People, err = IntakePeople(ctx, store, t, m, a); err != nil {
+	if s.People, err = PlanPeople(ctx, store, t, m, a); err != nil {
 		return nil, err
 	}
 	s.answers.Reference = s.People.Reading.reference
@@ -96,18 +96,18 @@ func (s *SignUps) answersFor(org, name string) Answers {
 	return a
 }
 
-func (s *SignUps) planRooms(ctx context.Context, store IntakeStore, expected map[string]imports.ImportPerson) (*Plan, error) {
+func (s *SignUps) planRooms(ctx context.Context, store Store, expected map[string]imports.ImportPerson) (*Plan, error) {
 	o := RoomsBy(s.answers.Reference)
 	o.Answers, o.expected, o.onePass = s.answersFor("host_org", "host"), expected, true
 	o.photos = s.Photos
-	return IntakeRooms(ctx, store, s.table, o)
+	return PlanRooms(ctx, store, s.table, o)
 }
 
-func (s *SignUps) planOffers(ctx context.Context, store IntakeStore, expected map[string]imports.ImportPerson) (*Plan, error) {
+func (s *SignUps) planOffers(ctx context.Context, store Store, expected map[string]imports.ImportPerson) (*Plan, error) {
 	o := OffersBy(s.answers.Reference, nil)
 	o.Answers, o.expected, o.fromForm = s.answersFor("trust_ods", "volunteer"), expected, true
 	o.awaited = s.People.awaited
-	return IntakeOffers(ctx, store, s.table, o)
+	return PlanOffers(ctx, store, s.table, o)
 }
 
 // Accepted returns the number of people, rooms and offers that the import adds or changes.
@@ -128,7 +128,7 @@ func (s *SignUps) plans() (all []*Plan) {
 }
 
 // Apply is [Plan.Apply] for all three parts. It returns the result for the people.
-func (s *SignUps) Apply(ctx context.Context, store IntakeStore, progress func(done, all int)) (Result, error) {
+func (s *SignUps) Apply(ctx context.Context, store Store, progress func(done, all int)) (Result, error) {
 	all, before := s.Accepted(), 0
 	var people Result
 	for i := 0; i < len(s.plans()); i++ {
@@ -155,7 +155,7 @@ func (s *SignUps) Apply(ctx context.Context, store IntakeStore, progress func(do
 	return people, nil
 }
 
-func (s *SignUps) planAgain(ctx context.Context, store IntakeStore) (err error) {
+func (s *SignUps) planAgain(ctx context.Context, store Store) (err error) {
 	rooms, offers := s.Rooms, s.Offers
 	if rooms != nil {
 		rooms, err = s.planRooms(ctx, store, nil)

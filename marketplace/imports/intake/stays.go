@@ -46,7 +46,7 @@ var onlyByHeading = wordSet("rent_total host_name host_email host_trust room roo
 
 // PlanStays plans an import of stays with a dry run, and changes nothing. m is nil to detect the columns. source is the
 // name of the list that the rooms were imported from, if it had one.
-func PlanStays(ctx context.Context, store IntakeStore, t *Table, m Mapping, a Answers, source string) (*Plan, error) {
+func PlanStays(ctx context.Context, store Store, t *Table, m Mapping, a Answers, source string) (*Plan, error) {
 	read, err := readingFor(t, StayColumns, m, a)
 	if err != nil {
 		return nil, err

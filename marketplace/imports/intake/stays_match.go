@@ -84,7 +84,7 @@ func (l *stayList) idFor(name string, f *core.StayImported) core.ID {
 	return l.ids[name]
 }
 
-func (l *stayList) match(ctx context.Context, store IntakeStore) error {
+func (l *stayList) match(ctx context.Context, store Store) error {
 	if err := l.readRecords(ctx, store); err != nil {
 		return err
 	}
@@ -138,7 +138,7 @@ func (l *stayList) matchRow(r *stayRow) error {
 	return nil
 }
 
-func (l *stayList) readRecords(ctx context.Context, store IntakeStore) (err error) {
+func (l *stayList) readRecords(ctx context.Context, store Store) (err error) {
 	l.hosts, l.rooms = map[string][]*members.KnownMember{}, map[string][]core.ID{}
 	l.byPrivateTitle = map[string][]core.ID{}
 	l.sealed, l.used = map[string]bool{}, map[core.ID]bool{}
@@ -155,9 +155,9 @@ func (l *stayList) readRecords(ctx context.Context, store IntakeStore) (err erro
 		l.used[k.Import], l.sealed[k.Org] = true, l.sealed[k.Org] || k.Sealed && !k.Closed
 	}
 	for offset := 0; err == nil; offset += batchRows {
-		var theRooms []rooms.RoomRow
-		theRooms, err = store.Rooms(ctx, rooms.RoomFilter{Offset: offset, Limit: batchRows})
-		for _, r := range theRooms {
+		var page []rooms.RoomRow
+		page, err = store.Rooms(ctx, rooms.RoomFilter{Offset: offset, Limit: batchRows})
+		for _, r := range page {
 			host, title, private := wordsOf(r.HostName), written.Fold(r.Title), written.Fold(r.PrivateTitle)
 			if r.Ref == r.PrivateTitle && private != "" && r.State != core.RoomRetired {
 				l.byPrivateTitle[private] = append(l.byPrivateTitle[private], r.Room)
@@ -170,7 +170,7 @@ func (l *stayList) readRecords(ctx context.Context, store IntakeStore) (err erro
 				}
 			}
 		}
-		if len(theRooms) < batchRows {
+		if len(page) < batchRows {
 			break
 		}
 	}
@@ -313,9 +313,9 @@ func (l *stayList) complete(r *stayRow) {
 	if f.Stay = was.Stay; r.was == nil {
 		f.Stay = l.newID("stay", f)
 	}
-	counted := imports.Counted(f, sys, l.today)
+	counted := imports.CountedStay(f, sys, l.today)
 	if r.was != nil && !reflect.DeepEqual(f, was) {
-		old, what := imports.Counted(was, sys, l.today), "The details of the guests, host or room change."
+		old, what := imports.CountedStay(was, sys, l.today), "The details of the guests, host or room change."
 		if old.Paid != counted.Paid || old.Rent() != counted.Rent() {
 			what = fmt.Sprintf("The stay was %s, for %s. It is now %s, for %s.", old.Paid, old.Rent(), counted.Paid, counted.Rent())
 		}

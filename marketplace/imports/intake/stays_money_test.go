@@ -28,7 +28,7 @@ func TestAListCorrectsACurrentRentFromToday(t *testing.T) {
 	w.all = map[string]string{intake.AskReplace: "yes"}
 	expect.Contains(t, w.bring("stays", "stays.csv", ana+"63,"), "only applies from today")
 	expect.Equal(t, w.booked(), "Ana Lopez arrived 31 £63.00")
-	expect.Equal(t, w.owed().Amounts, payment.Amounts{Nights: 10, Owed: 100_00, Booked: 108_00})
+	expect.Equal(t, w.owed().Charge, payment.Charge{Nights: 10, Owed: 100_00, Booked: 108_00})
 	expect.Equal(t, w.preview("stays", ana+"63,").Unchanged, 1)
 }
 

@@ -72,7 +72,7 @@ func (l *stayList) choosePayer(r *stayRow) {
 		booking.Booking = b.ID
 	}
 	facts := bookings.PaymentFactsOf(l.view.System(), l.view.Actor(), l.payments, f.Org, l.today)
-	was := payment.Of(facts, &bookings.BookingDetail{BookingRow: booking}, nil)
+	was := payment.StayOf(facts, &bookings.BookingDetail{BookingRow: booking}, nil)
 	byHand := slices.ContainsFunc(facts.Entries, func(e *core.Entry) bool {
 		set, ok := e.Fact.(*core.PaymentSet)
 		return ok && set.Booking == booking.Booking && !l.wrote(e.Ref)
@@ -83,7 +83,7 @@ func (l *stayList) choosePayer(r *stayRow) {
 		r.warn("Settle has kept a different record of who pays for this stay. Check it on the Bookings page.")
 	default:
 		r.Pays = &core.PaymentSet{Org: f.Org, Booking: booking.Booking, Terms: core.PaymentTerms{Payer: payer}}
-		usual := payment.Of(facts, &bookings.BookingDetail{BookingRow: bookings.BookingRow{GuestOrg: f.Org, Dates: f.Nights}}, nil)
+		usual := payment.StayOf(facts, &bookings.BookingDetail{BookingRow: bookings.BookingRow{GuestOrg: f.Org, Dates: f.Nights}}, nil)
 		if usual.Terms.Payer == payer {
 			r.Pays.Terms = core.PaymentTerms{}
 		}

@@ -56,7 +56,7 @@ func (w *trust) booked() string {
 }
 
 func (w *trust) nights() int {
-	return append(must(w.here.Nights(w.t.Context(), nights.NightsFilter{}))(w), nights.NightsRow{})[0].Nights
+	return append(must(w.here.Nights(w.t.Context(), nights.Filter{}))(w), nights.Row{})[0].Nights
 }
 
 func TestAStayIsConfirmedHoweverLateTheCalendarAnswers(t *testing.T) {
@@ -138,7 +138,7 @@ func TestThePeriodOfARentMustBeClear(t *testing.T) {
 		list := "Guest,Host,From,To," + c.heading + "\nAna Lopez,Nora Field,2027-01-13,2027-02-10," + c.amount
 		for _, command := range w.preview("stays", list).Commands {
 			stay := command.(imports.ImportStay).Stay
-			got = new(imports.Counted(&stay, &core.System{}, 0)).Rent().String()
+			got = new(imports.CountedStay(&stay, &core.System{}, 0)).Rent().String()
 		}
 		expect.Equal(t, got, c.want, c)
 	}

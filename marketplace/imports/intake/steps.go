@@ -67,7 +67,7 @@ func ReadSteps(path string, present arrivals.Steps, ref *assets.Reference) (step
 	}
 	m := mapSteps(t)
 	if !m.has("step") && !m.has("key") || !m.has("due_day") || len(t.Rows) == 0 {
-		return nil, nil, invalid("%s needs the columns “step” and “due_day”, and one row for each step. Its columns are: %s. Export the steps and edit that file.", t.Name, found(t.Header))
+		return nil, nil, invalid("%s needs the columns “step” and “due_day”, and one row for each step. Its columns are: %s. Export the steps and edit that file.", t.Name, headingsFound(t.Header))
 	}
 	p := newPlan(t, Describe(t, m, Answers{}), stepColumns)
 	var edited arrivals.Template

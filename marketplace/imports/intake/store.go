@@ -14,8 +14,8 @@ import (
 	"settle.example/settle/marketplace/volunteers"
 )
 
-// IntakeStore is what an import is planned against, applied to and undone in.
-type IntakeStore interface {
+// Store is what an import is planned against, applied to and undone in.
+type Store interface {
 	Settings
 	directory.Source
 	Do(ctx context.Context, c command.Command) (command.Receipt, error)
@@ -37,3 +37,18 @@ type Settings interface {
 	Setting(ctx context.Context, key string) (string, error)
 	SetSetting(ctx context.Context, key, value string) error
 }
+
+// inspect reads the store, and writes nothing.
+func inspect(ctx context.Context, store Store, read func(command.View) error) error {
+	_, err := store.Do(ctx, inspection(read))
+	if ctx.Err() != nil {
+		return stopped(ctx.Err())
+	}
+	return err
+}
+
+// inspection is a command that reads the view. It writes nothing.
+type inspection func(command.View) error
+
+// Decide implements [command.Command].
+func (read inspection) Decide(v command.View) ([]core.Draft, error) { return nil, read(v) }

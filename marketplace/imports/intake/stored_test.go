@@ -185,7 +185,7 @@ func TestTheLinkBehindAWebsite(t *testing.T) {
 		sheet := rawRow("Name", "Category", "Website") + rawRow("Riverside Surgery", "Service", c.cell) + "<hyperlink " + c.link + "/>"
 		table, err := intake.ReadList("list", rawBook(t, sheet, ""), "", intake.DirectoryColumns)
 		expect.NoError(t, err)
-		p, err := intake.IntakeDirectory(t.Context(), o.store, table, nil, o.answers)
+		p, err := intake.PlanDirectory(t.Context(), o.store, table, nil, o.answers)
 		expect.NoError(t, err)
 		expect.Len(t, p.Commands, 1, p.Refusals())
 		expect.Equal(t, p.Commands[0].(directory.Save).Item.Website, c.want, c)

@@ -71,7 +71,7 @@ func (l *Last) save(ctx context.Context, store Settings) error {
 }
 
 // remember records a transaction's range of entries. The first starts a new import.
-func (p *Plan) remember(ctx context.Context, store IntakeStore, r command.Receipt) error {
+func (p *Plan) remember(ctx context.Context, store Store, r command.Receipt) error {
 	if len(r.Refs) == 0 {
 		return nil
 	}
@@ -100,11 +100,11 @@ func (p *Plan) remember(ctx context.Context, store IntakeStore, r command.Receip
 // Undone is the result of an undo.
 type Undone struct {
 	Taken int // records that are as they were before the import
-	Stays []IntakeStays
+	Stays []KeptRecord
 }
 
-// IntakeStays is a record that an undo leaves alone.
-type IntakeStays struct {
+// KeptRecord is a record that an undo leaves alone.
+type KeptRecord struct {
 	Subject core.ID
 	Why     string
 	Name    string // of the person or room, if the user can see it
@@ -113,7 +113,7 @@ type IntakeStays struct {
 // Undo reverts the import, newest rows first, and calls progress, if set, after each transaction. It keeps records that
 // have changed since or are in use, and another Undo tries those again. If ctx ends it stops between transactions, and
 // another Undo continues.
-func (l *Last) Undo(ctx context.Context, store IntakeStore, progress func(done, all int)) (u Undone, _ error) {
+func (l *Last) Undo(ctx context.Context, store Store, progress func(done, all int)) (u Undone, _ error) {
 	others, err := Imports(ctx, store)
 	if err != nil {
 		return u, err
@@ -154,13 +154,13 @@ func (l *Last) Undo(ctx context.Context, store IntakeStore, progress func(done, 
 	return u, nil
 }
 
-func (l *Last) undoRun(ctx context.Context, store IntakeStore, run [2]uint64, others []Last) (taken []core.ID, kept []IntakeStays, _ error) {
+func (l *Last) undoRun(ctx context.Context, store Store, run [2]uint64, others []Last) (taken []core.ID, kept []KeptRecord, _ error) {
 	back := imports.TakeBack{Device: l.device(), From: run[0], To: run[1]}
 	back.Each = func(id core.ID, err error) {
 		if err == nil {
 			taken = append(taken, id)
 		} else {
-			kept = append(kept, IntakeStays{Subject: id, Why: core.Sentence(err)})
+			kept = append(kept, KeptRecord{Subject: id, Why: core.Sentence(err)})
 		}
 	}
 	back.Skip = func(id core.ID) bool {
@@ -169,7 +169,7 @@ func (l *Last) undoRun(ctx context.Context, store IntakeStore, run [2]uint64, ot
 		}
 		file := l.laterListWith(others, id)
 		if file != "" {
-			kept = append(kept, IntakeStays{Subject: id, Why: "Settle has kept this record because it is also in a later import (" + filepath.Base(file) + ")."})
+			kept = append(kept, KeptRecord{Subject: id, Why: "Settle has kept this record because it is also in a later import (" + filepath.Base(file) + ")."})
 		}
 		return file != ""
 	}
@@ -185,7 +185,7 @@ func (l *Last) undoRun(ctx context.Context, store IntakeStore, run [2]uint64, ot
 }
 
 // nameKept names the first records, which are those that are shown. One that cannot be read stays without a name.
-func nameKept(ctx context.Context, store IntakeStore, kept []IntakeStays) {
+func nameKept(ctx context.Context, store Store, kept []KeptRecord) {
 	const shown = 50
 	names := map[core.ID]string{}
 	members, _ := store.Members(ctx)

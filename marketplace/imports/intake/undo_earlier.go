@@ -70,7 +70,7 @@ func (l *Last) laterListWith(all []Last, id core.ID) string {
 
 // StopSearches ends the searches for beds and volunteers for the people whom the import added. It withdraws their
 // unanswered requests, unless one is shared with someone else. It returns the number of searches and separate requests.
-func (l *Last) StopSearches(ctx context.Context, store IntakeStore) (int, error) {
+func (l *Last) StopSearches(ctx context.Context, store Store) (int, error) {
 	var stops []command.Command
 	var people []core.ID
 	err := inspect(ctx, store, func(v command.View) error {
@@ -113,7 +113,7 @@ func (l *Last) StopSearches(ctx context.Context, store IntakeStore) (int, error)
 }
 
 // countDone runs commands and returns how many changed something.
-func countDone(ctx context.Context, store IntakeStore, commands []command.Command) (int, error) {
-	outcomes, _, err := run(ctx, store, commands, func(b command.Batch) command.Command { return b })
+func countDone(ctx context.Context, store Store, commands []command.Command) (int, error) {
+	outcomes, _, err := runBatch(ctx, store, commands, func(b command.Batch) command.Command { return b })
 	return len(slices.DeleteFunc(outcomes, func(o outcome) bool { return o.drafts == 0 })), err
 }

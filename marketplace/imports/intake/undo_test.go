@@ -41,7 +41,7 @@ func TestUndoArrivals(t *testing.T) {
 	do := func(text string) {
 		t.Helper()
 		w.Later()
-		p, err := intake.IntakeArrivals(context.Background(), m, read(t, text), arrivalOptions())
+		p, err := intake.PlanArrivals(context.Background(), m, read(t, text), arrivalOptions())
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -50,7 +50,7 @@ func TestUndoArrivals(t *testing.T) {
 	do(rows("A1,Anju,Kurian,2027-01-14"))
 	second := rows("A1,Anju,Kurian,2027-01-16", "A2,Ada,Okafor,2027-01-14", "A3,Ben,Mensah,2027-01-14")
 	w.Later()
-	p, err := intake.IntakeArrivals(context.Background(), m, read(t, second), arrivalOptions())
+	p, err := intake.PlanArrivals(context.Background(), m, read(t, second), arrivalOptions())
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -73,7 +73,7 @@ func TestUndoArrivals(t *testing.T) {
 	expect.Equal(t, a.Reason, core.ReasonAddedByMistake)
 	expect.Equal(t, w.Arrival(ids[2]).Closed, false)
 	w.Later()
-	p, err = intake.IntakeArrivals(context.Background(), m, read(t, second), arrivalOptions())
+	p, err = intake.PlanArrivals(context.Background(), m, read(t, second), arrivalOptions())
 	if err != nil || p.New != 0 || p.Updated != 2 || p.Unchanged != 1 {
 		t.Fatalf("the list again comes to %+v: %v", p.Result(), err)
 	}

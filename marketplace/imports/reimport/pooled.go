@@ -3,8 +3,8 @@ package reimport
 import (
 	"unicode/utf8"
 
+	"settle.example/settle/internal/written"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/members"
 )
 
 // pooled is the history of an arrival's note and needs. Leads, forms and lists each know only a part of these, so a row
@@ -30,15 +30,15 @@ func (r *Row) pool(past *pooled, row, current *arrivalCells) {
 		r.OthersNeeds = current.Needs &^ past.fromList &^ row.Needs
 		row.Needs |= r.OthersNeeds
 	}
-	lacking := members.NotIn(current.Note, row.Note)
+	lacking := written.LinesNotIn(current.Note, row.Note)
 	row.Note = lacking
 	for _, earlier := range past.notes {
-		row.Note = members.NotIn(earlier, row.Note)
+		row.Note = written.LinesNotIn(earlier, row.Note)
 	}
 	if row.Note != lacking {
 		r.note("note")
 	}
-	if current.Note != "" && utf8.RuneCountInString(members.Add(current.Note, row.Note)) > core.MaxProse {
+	if current.Note != "" && utf8.RuneCountInString(written.AddLines(current.Note, row.Note)) > core.MaxProse {
 		row.Note, r.NoteIsFull = "", true // or the row would be refused, with any new flight
 	}
 }

@@ -128,7 +128,7 @@ var cells = map[string]cell{
 		},
 		func(s *sheet) string {
 			s.id = only(s.OfferIDs())
-			words, _ := volunteers.Words(s.Offer(s.id), s.Founder.View().Text)
+			words, _ := volunteers.OfferWords(s.Offer(s.id), s.Founder.View().Text)
 			return words[core.FieldTitle]
 		},
 	},

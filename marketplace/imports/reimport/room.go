@@ -12,7 +12,6 @@ import (
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/imports"
-	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/rooms"
 )
 
@@ -49,7 +48,7 @@ func roomFactsOf(f *core.RoomFacts) *roomFacts {
 func roomWordsOf(text map[core.Field]string, f *core.RoomFacts) *rooms.RoomWords {
 	return &rooms.RoomWords{
 		Title: text[core.FieldTitle], Description: text[core.FieldDescription], HouseRules: text[core.FieldHouseRules],
-		Notes: rooms.HouseholdIn(text[core.FieldHousehold], f.Features),
+		HouseholdNotes: rooms.HouseholdIn(text[core.FieldHousehold], f.Features),
 	}
 }
 
@@ -96,7 +95,7 @@ func (r *Row) Room(id core.ID, c *imports.ImportRoom, hasMaximum bool) (stored S
 	r.keep(t, &address, &roomAddress{stored.Address})
 	r.keep(t, &c.Words, words)
 	c.Week, c.Address, stored.Title = rent.Week, address.Address, words.Title
-	if !rooms.IsSame(stored.Address, c.Address) {
+	if !rooms.IsSameAddress(stored.Address, c.Address) {
 		moved = math.MaxInt64
 	}
 	if !room.Facts.OfOrganisation() {
@@ -196,7 +195,7 @@ func (r *Row) prose(steps []step, row, current, label string, limit int) string 
 	if row == "" || !byOthers {
 		return cmp.Or(row, current)
 	}
-	both := members.Add(current, row)
+	both := written.AddLines(current, row)
 	deleted := slices.ContainsFunc(steps, func(s step) bool { return r.Wrote(s.entry) && strings.HasSuffix(s.value, plain(row)) })
 	if both != current && (deleted || utf8.RuneCountInString(both) > limit) {
 		r.note(label)
@@ -315,7 +314,7 @@ func (r *Row) readAddresses(t trail, history []*core.Entry) (address string, mov
 			homes[e.Subject] = cmp.Or(opened[core.FieldAddress], homes[e.Subject])
 		}
 		if address != homes[home] {
-			if !rooms.IsSame(address, homes[home]) {
+			if !rooms.IsSameAddress(address, homes[home]) {
 				moved = e.Clock
 			}
 			address = homes[home]

@@ -111,7 +111,7 @@ func (r *Row) Offer(id core.ID, c *imports.ImportOffer) (staysClosed bool, _ err
 	if err != nil || o.Facts.Kind != c.Facts.Kind { // the command refuses that
 		return false, err
 	}
-	text, err := volunteers.Words(o, r.v.Text)
+	text, err := volunteers.OfferWords(o, r.v.Text)
 	if err != nil {
 		return false, err
 	}

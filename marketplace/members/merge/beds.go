@@ -58,7 +58,7 @@ func pairsOf(v command.View, person core.ID, wanted func(a, b *core.Room) bool) 
 	if err != nil {
 		return nil, err
 	}
-	var theRooms []*core.Room
+	var offered []*core.Room
 	var listings []Listing
 	for _, r := range records.Rooms {
 		if r.State == core.RoomRetired || r.State == core.RoomPaused {
@@ -69,13 +69,13 @@ func pairsOf(v command.View, person core.ID, wanted func(a, b *core.Room) bool) 
 			return nil, err
 		}
 		title := rooms.RoomName(cmp.Or(words[core.FieldTitle], "Room in "+r.Facts.Outcode), name[core.FieldName])
-		theRooms = append(theRooms, r)
+		offered = append(offered, r)
 		listings = append(listings, Listing{r.ID, title, r.Facts.Outcode, r.Week, len(heldNights(v, r)), cmp.Or(r.FirstOwner, p.ID), r.ListedAt})
 	}
 	for i, a := range listings {
 		for k, b := range listings[:i] {
 			switch {
-			case !wanted(theRooms[i], theRooms[k]):
+			case !wanted(offered[i], offered[k]):
 			case a.ListedFor == p.ID:
 				pairs = append(pairs, Pair{a, b})
 			default:
@@ -103,7 +103,7 @@ func heldNights(v command.View, r *core.Room) []core.Range {
 // paused. From then on they share one calendar, home and home visit. The kept listing gains the details that it lacks.
 type KeepListing struct {
 	Keep, Other core.ID
-	Choices     *written.Choices // optional
+	Choices     *written.MergeChoices // optional
 }
 
 // Decide implements [command.Command].
@@ -137,7 +137,7 @@ func (c KeepListing) Decide(v command.View) ([]core.Draft, error) {
 				"blocked on some of those nights. Check with the host. Then move the guest or unblock the nights, and try again.", booked)
 		}
 	}
-	details, err := imports.TakeDetails(v, keep, other, c.Choices)
+	details, err := imports.TakeRoomDetails(v, keep, other, c.Choices)
 	if err != nil {
 		return nil, err
 	}

@@ -17,10 +17,10 @@ func TestUndoingAMergeRestoresAReplacedNumber(t *testing.T) {
 	w := newWorld(t)
 	w.do(amend.SetContact{Person: w.keep, Phone: new(own)})
 	w.do(amend.SetContact{Person: w.duplicate, Phone: new(other)})
-	theMerge := w.merge()
-	theMerge.Choices = &written.Choices{Keep: map[string]string{"Phone": other}}
-	w.do(theMerge)
-	expect.Equal(t, theMerge.Choices.Found, []written.Difference{{Label: "Phone", Kept: other, Dropped: own}})
+	cmd := w.merge()
+	cmd.Choices = &written.MergeChoices{Keep: map[string]string{"Phone": other}}
+	w.do(cmd)
+	expect.Equal(t, cmd.Choices.Found, []written.MergeDifference{{Label: "Phone", Kept: other, Dropped: own}})
 	expect.Equal(t, w.contact(w.keep).Phone, other)
 	w.do(merge.Undo{Duplicate: w.duplicate})
 	expect.Equal(t, w.contact(w.keep).Phone, own)
@@ -36,7 +36,7 @@ func TestTheKeptListingGainsWhatTheOtherKnew(t *testing.T) {
 		c.Words.HouseRules, c.Words.Pets = "No shoes indoors", "A cat"
 	})
 	w.do(rooms.StateCommute{Room: other, Commute: core.Commute{Site: "RA201", By: "bus", Minutes: 20}})
-	choices := written.Choices{Keep: map[string]string{"Pets": "A cat", "Rent": core.Pence(9500).Week()}}
+	choices := written.MergeChoices{Keep: map[string]string{"Pets": "A cat", "Rent": core.Pence(9500).Week()}}
 	w.do(merge.KeepListing{Keep: keep, Other: other, Choices: &choices})
 	expect.Len(t, choices.Found, 3, "the rent, features and pets")
 	room := w.Room(keep)
@@ -54,9 +54,9 @@ func TestALeadDoesNotChangeAHostsOwnListing(t *testing.T) {
 	host := w.Join("Hana Host", "RA2", core.RoleHost)
 	keep := host.Room(func(c *rooms.ListRoom) { c.Words.HouseRules = "" })
 	other := host.Room(func(c *rooms.ListRoom) { c.Words.HouseRules = "No shoes indoors" })
-	var choices written.Choices
-	drafts, err := imports.TakeDetails(w.view(), w.Room(keep), w.Room(other), &choices)
+	var choices written.MergeChoices
+	drafts, err := imports.TakeRoomDetails(w.view(), w.Room(keep), w.Room(other), &choices)
 	expect.NoError(t, err)
 	expect.Len(t, drafts, 0)
-	expect.Equal(t, choices.Found, []written.Difference{{Label: "House rules", Kept: "Not recorded", Dropped: "No shoes indoors", Fixed: true}})
+	expect.Equal(t, choices.Found, []written.MergeDifference{{Label: "House rules", Kept: "Not recorded", Dropped: "No shoes indoors", Fixed: true}})
 }

@@ -42,7 +42,7 @@ func oneHome(v command.View, keep, duplicate *amend.MemberRecords) (commands []c
 }
 
 // compareAddresses records that joining two listings drops an address.
-func compareAddresses(v command.View, keep, other *core.Room, choices *written.Choices) error {
+func compareAddresses(v command.View, keep, other *core.Room, choices *written.MergeChoices) error {
 	own, ownErr := writtenAddress(v, keep)
 	theirs, err := writtenAddress(v, other)
 	if own != "" && written.Fold(own) != written.Fold(theirs) {

@@ -23,7 +23,7 @@ import (
 // Merge makes Duplicate part of Keep. A lead at their organisation or a coordinator may do it.
 type Merge struct {
 	Keep, Duplicate core.ID
-	Choices         *written.Choices // optional
+	Choices         *written.MergeChoices // optional
 }
 
 // Decide implements [command.Command].

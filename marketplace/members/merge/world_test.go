@@ -80,7 +80,7 @@ type index struct {
 }
 
 func (x index) Merges() (command.Merges, error) {
-	all, err := x.Listed(command.SafetyKey{List: safety.Merges})
+	all, err := x.Listed(command.SafetyKey{List: safety.ListMerges})
 	return members.MergesIn(x.w.System(), all), err
 }
 

@@ -164,7 +164,7 @@ func (g Guest) correctedName() []Line {
 
 // Contacts returns who to phone.
 func (p *Plan) Contacts() []Line {
-	who := guests.For(p.IsStay())
+	who := guests.NounFor(p.IsStay())
 	all := p.perGuest(func(g Guest) (lines []Line) {
 		switch p.State {
 		case Confirmed, Started:

@@ -78,7 +78,7 @@ func (p *planner) aboutGuest(m Message, s subject, link notice.GuestLink, id cor
 
 // find reads the booking or arrival. Of the guests in a shared room it chooses the sender.
 func (g *guestEmail) find(v command.View, id core.ID) error {
-	theGuests := []core.ID{id}
+	candidates := []core.ID{id}
 	if g.link.Topic == arrivals.MessageAgreed || g.link.Topic == arrivals.MessageMove {
 		room, err := v.RoomOfBooking(id)
 		if err != nil {
@@ -88,11 +88,11 @@ func (g *guestEmail) find(v command.View, id core.ID) error {
 		if !ok {
 			return core.Errorf(core.NotFound, "%s", unknownReference)
 		}
-		if g.booking, g.week, theGuests = b, b.Week, b.Guests(); b.State == core.StateDraft {
+		if g.booking, g.week, candidates = b, b.Week, b.Guests(); b.State == core.StateDraft {
 			g.week = room.Week // it will be requested on the listing's present terms
 		}
 	}
-	for i, id := range theGuests {
+	for i, id := range candidates {
 		records, err := guests.RecordsOf(v, id)
 		if err != nil {
 			return err
@@ -180,7 +180,7 @@ func (g *guestEmail) doubt(v command.View, followedUp bool) (string, error) {
 	case !state.Open():
 		g.command = nil
 		return "This booking has ended or is not going ahead. Check that they know.", err
-	case g.subject.tag != notice.OfRoom(g.booking.ID, g.booking.Dates, g.week):
+	case g.subject.tag != notice.TagOfRoom(g.booking.ID, g.booking.Dates, g.week):
 		return "The dates or rent have changed since they were shown the room. Check that they still agree.", err
 	case g.message.Words != "":
 		return "They have added some words. Read them to check that they agree.", err

@@ -23,9 +23,9 @@ func (m *Message) isFrom(name, address string) bool {
 // readAnswer combines the subject of a link with the sender's own words.
 func (it *Item) readAnswer(s subject, q *question, w writing) reading {
 	shownName, link := organisation.ReplaceAllString(it.Name, ""), saysNothing
-	if s.is(notice.Accept) || q.newTime && s.is(notice.StillGo) {
+	if s.is(notice.ActionAccept) || q.newTime && s.is(notice.ActionStillGo) {
 		link = saysYes
-	} else if s.is(notice.Decline) {
+	} else if s.is(notice.ActionDecline) {
 		link = saysNo
 	}
 	r, inside := read(w.own, q.lead, q.name, shownName), typed(w.inside)

@@ -38,7 +38,7 @@ func TestAYesMayQuoteTheRequestButTheLeadReadsOneInUnknownWords(t *testing.T) {
 	a.RoomTitle, a.OnlyRoom, a.LeadName, a.LeadOrgName = "Room, GU2", true, "Bea Moss", "Royal Surrey"
 	terms := &core.Entry{Fact: &core.PaymentSet{Terms: core.PaymentTerms{Payer: core.PayerTrust, Nights: 28, When: core.MonthlyInAdvance}}}
 	booking := &bookings.BookingDetail{BookingRow: bookings.BookingRow{Dates: a.Dates, Week: a.Week}}
-	a.Stay = new(payment.Of(bookings.PaymentFacts{OrgName: "Royal Surrey", Entries: []*core.Entry{terms}}, booking, nil))
+	a.Stay = new(payment.StayOf(bookings.PaymentFacts{OrgName: "Royal Surrey", Entries: []*core.Entry{terms}}, booking, nil))
 	a.Pays = strings.Join(a.Stay.ForReader(true), " ")
 	present := notice.Of([]notice.Agreement{*a}, a.Since)[0].Draft(a.Since).Body
 	a.AnswerBy += 7200 // their turn has been extended since

@@ -25,7 +25,7 @@ func (p *planner) readOutings(messages []Message) error {
 			if err != nil {
 				return err
 			}
-			p.outings[tag] = covered(waiting.AskedFrom(offer, asked[0].about), tag)
+			p.outings[tag] = covered(waiting.OutingRequestsFrom(offer, asked[0].about), tag)
 			references = append(references, p.outings[tag]...)
 		}
 		return nil
@@ -40,7 +40,7 @@ func (p *planner) readOutings(messages []Message) error {
 func covered(requests []*core.Pairing, tag notice.Tag) (references []string) {
 	for i, last := range requests {
 		references = append(references, notice.TagOf(last.ID).Reference)
-		if i > 0 && tag == notice.OfOuting(requests[0].ID, last.ID, last.Facts.At) {
+		if i > 0 && tag == notice.TagOfOuting(requests[0].ID, last.ID, last.Facts.At) {
 			return references
 		}
 	}

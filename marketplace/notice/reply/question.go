@@ -94,7 +94,7 @@ func questions(v command.View, id core.ID, notices []notice.Notice) ([]*question
 			q.sent, q.lead, q.request = q.sent+n.Wordings(), n.LeadName, n.Agreement
 			asks := n.NeedsAnswer() && q.isAskedBy(n) && q.recorded == saysNothing && (n.Current || q.expired && !n.Due.IsZero())
 			if q.newTime {
-				asks, q.check = n.StillGo() != nil, notice.TagOf(id, notice.StillGo, int64(n.Lands), n.Airport).Check
+				asks, q.check = n.StillGo() != nil, notice.TagOf(id, notice.ActionStillGo, int64(n.Lands), n.Airport).Check
 			}
 			if asks && q.open == nil {
 				q.open, q.summary = n, n.Summary()
@@ -138,13 +138,13 @@ func (q *question) isAskedBy(n *notice.Notice) bool {
 }
 
 func (q *question) isChange(check string) bool {
-	return !q.change.IsZero() && notice.OfChange(q.about, q.change).Check == check
+	return !q.change.IsZero() && notice.TagOfChange(q.about, q.change).Check == check
 }
 
 // choose returns the question that a check belongs to. For an unknown check it prefers one that is still open.
 func choose(all []*question, s subject) *question {
 	check, last := s.tag.Check, all[len(all)-1]
-	if last.newTime && (s.is(notice.StillGo) || check != "" && check == last.check) {
+	if last.newTime && (s.is(notice.ActionStillGo) || check != "" && check == last.check) {
 		return last
 	}
 	if i := slices.IndexFunc(all, func(q *question) bool { return q.isChange(check) }); i >= 0 {
@@ -239,7 +239,7 @@ func ofChange(booking core.ID, c *core.BookingChange, now core.Instant) *questio
 }
 
 func ofPairing(o *core.Offer, p *core.Pairing, now core.Instant) *question {
-	q := &question{about: p.ID, person: o.Facts.Volunteer, summary: "They were asked to " + volunteers.Task(o.Facts.Kind) + ".", closed: closedWithdrawn}
+	q := &question{about: p.ID, person: o.Facts.Volunteer, summary: "They were asked to " + volunteers.TaskWords(o.Facts.Kind) + ".", closed: closedWithdrawn}
 	switch state := p.StateAt(now); {
 	case state == core.PairingDeclined:
 		q.recorded = saysNo

@@ -11,8 +11,8 @@ import (
 	"strings"
 	"time"
 
+	"settle.example/settle/internal/disk"
 	"settle.example/settle/internal/mailfile"
-	"settle.example/settle/internal/plaintext"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/signup"
@@ -139,7 +139,7 @@ func (m *Mail) parse(name string, data []byte) (found []Message, problems []stri
 	case bytes.HasPrefix(data, []byte("PK\x03\x04")):
 		return nil, nil, refusal("is a workbook or zip file. Save the workbook as CSV, or extract the emails from the zip file.")
 	}
-	if data = plaintext.WithoutMark(data); bytes.IndexByte(data, 0) >= 0 { // a saved email names its own character set
+	if data = disk.WithoutByteOrderMark(data); bytes.IndexByte(data, 0) >= 0 { // a saved email names its own character set
 		return nil, nil, refusal("is damaged, or is not an email or a CSV file. Save it again.")
 	}
 	if data = bytes.TrimLeft(data, "\r\n"); len(bytes.TrimSpace(data)) == 0 {
@@ -152,7 +152,7 @@ func (m *Mail) parse(name string, data []byte) (found []Message, problems []stri
 		_, data, _ = bytes.Cut(data, []byte("\n"))
 	}
 	if bytes.HasPrefix(data, []byte("From:")) && len(data) < maxPasted {
-		text := plaintext.Decode(data)
+		text := disk.DecodeText(data)
 		if at := copiedHeader.FindStringIndex(text); at != nil && at[0] == 0 {
 			return readPasted(name, text), nil, nil
 		}
@@ -162,7 +162,7 @@ func (m *Mail) parse(name string, data []byte) (found []Message, problems []stri
 		found, err = readSaved(name, data)
 		return found, nil, err
 	}
-	text := plaintext.Decode(data)
+	text := disk.DecodeText(data)
 	if found, problems, err = readRows(name, text, m.Columns); err != nil && len(text) <= mailfile.MaxText && signup.IsEmail(text) {
 		return []Message{{Source: name, Body: text}}, nil, nil
 	}

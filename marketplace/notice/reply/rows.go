@@ -156,7 +156,7 @@ func readCopied(name string, lines []string) (found []Message) {
 	}
 	for i, line := range lines {
 		for cell := range strings.SplitSeq(line, "\t") {
-			if _, _, _, isSubject := notice.Cut(cell); !isSubject {
+			if _, _, _, isSubject := notice.CutTag(cell); !isSubject {
 				if !dateOrSize.MatchString(cell) {
 					since = append(since, cell)
 				}

@@ -251,7 +251,7 @@ func undelivered(what, who string) string {
 // offer is never saved with the replies, because anyone can write one.
 func offer(m Message) Item {
 	it := newItem(m, ToDecide, "This is an offer of a room or help. Check it before you add it.")
-	_, err := signup.Read(m.Body)
+	_, err := signup.ReadOffers(m.Body)
 	if it.isOffer = err == nil; err != nil {
 		it.Reason = core.Sentence(err)
 	}

@@ -48,14 +48,14 @@ func readSubject(line string) (s subject) {
 		s.replied = s.replied || s.forwarded || kind == "re" || kind == "aw"
 		line = line[len(prefix[0]):]
 	}
-	before, tag, after, _ := notice.Cut(line)
+	before, tag, after, _ := notice.CutTag(line)
 	s.tag, s.automatic, s.bounced = tag, !s.replied && autoSubject.MatchString(line), bounceSubject.MatchString(line)
 	s.receipt = receiptSubject.MatchString(line)
 	s.edited = strings.TrimSpace(subjectPrefix.ReplaceAllString(after, "")) != ""
 	if s.words = written.Fold(before); !s.replied && !strings.Contains(before, "?") {
 		s.action = s.words
 	}
-	for _, answer := range []string{notice.Accept, notice.Decline} {
+	for _, answer := range []string{notice.ActionAccept, notice.ActionDecline} {
 		if answer = written.Fold(answer); tag.Check != "" && strings.HasPrefix(s.action, answer+" ") {
 			s.action, s.edited = answer, true
 		}

@@ -54,7 +54,7 @@ func (p *planner) fromSupportPage(m Message, s subject, link notice.GuestLink) (
 	}
 	it := newItem(m, ToDecide, "")
 	kind, _ := link.Topic.Help()
-	name := cmp.Or(it.answerTo(notice.AskName), oneLine(organisation.ReplaceAllString(m.Name, ""), core.MaxName))
+	name := cmp.Or(it.answerTo(notice.SupportNamePrompt), oneLine(organisation.ReplaceAllString(m.Name, ""), core.MaxName))
 	if err := p.readOpenRecords(); err != nil {
 		return it, err
 	}
@@ -68,7 +68,7 @@ func (p *planner) fromSupportPage(m Message, s subject, link notice.GuestLink) (
 	it.Support = &SupportRequest{Kind: kind, Person: known.id}
 	who := &it.Support.Details.Personal
 	who.Given, who.Family = written.Person(name)
-	who.Phone = it.answerTo(notice.AskPhone)
+	who.Phone = it.answerTo(notice.SupportPhonePrompt)
 	who.Email, _ = command.CheckEmail(m.Address) // a copied row may have none
 	it.Summary = cmp.Or(known.name, strings.TrimSpace(who.Given+" "+who.Family), "Someone") + " has " + link.Topic.Label() + "."
 	it.lines = strings.Join(slices.DeleteFunc(strings.Split(it.lines, "\n"), link.IsPrompt), "\n")

@@ -21,7 +21,7 @@ import (
 // Source is the store.
 type Source interface {
 	safety.Source
-	payment.RentpaidSource
+	payment.HostRentSource
 	notice.Source
 	WithShown(ctx context.Context, read func(command.View, query.Shown) error) error
 	BookingDetail(ctx context.Context, id core.ID) (bookings.BookingDetail, error)
@@ -121,10 +121,10 @@ func nightsHosted(v command.View, shown query.Shown, host core.ID) (total int, _
 		nights, _ := nights.SleptBy(&bookings[i].Fold, core.DateOf(v.Now()))
 		total += nights
 	}
-	theRooms, roomsErr := shown.ShownRooms(host)
+	listed, roomsErr := shown.ShownRooms(host)
 	imported, err := v.Statements(core.StayImported{}.Kind())
 	for _, s := range imports.CountedStays(v.System(), imported) {
-		inTheirRoom := slices.ContainsFunc(theRooms, func(r rooms.RoomRow) bool { return r.Room == s.Room })
+		inTheirRoom := slices.ContainsFunc(listed, func(r rooms.RoomRow) bool { return r.Room == s.Room })
 		if s.HostID == host || s.HostID.IsZero() && inTheirRoom {
 			total += s.Paid.Nights()
 		}

@@ -64,7 +64,7 @@ func Paid(ctx context.Context, src Source, person core.ID, by core.Date) (Email,
 }
 
 // hasUntoldDeparture covers a departure before an export, which lowers the rent without an adjustment.
-func hasUntoldDeparture(ctx context.Context, src Source, host core.ID, rent payment.RentpaidAmounts) (bool, error) {
+func hasUntoldDeparture(ctx context.Context, src Source, host core.ID, rent payment.Amounts) (bool, error) {
 	var bookings []core.ID
 	for _, amount := range rent {
 		if !slices.Contains(bookings, amount.Booking) {
@@ -83,7 +83,7 @@ func hasUntoldDeparture(ctx context.Context, src Source, host core.ID, rent paym
 const untoldDeparture = "A guest left early, and no lead has recorded telling this host. Check that it is safe, and tell them before you send this email."
 
 // toRecoverWords is a paragraph about what the host has been overpaid, or else empty.
-func toRecoverWords(rent payment.RentpaidAmounts) string {
+func toRecoverWords(rent payment.Amounts) string {
 	owed := rent.ToRecover() - min(rent.Total(payment.NotSent), 0)
 	if owed <= 0 {
 		return ""
@@ -92,7 +92,7 @@ func toRecoverWords(rent payment.RentpaidAmounts) string {
 		"We will deduct this from later rent, or ask you to repay it. Please tell us if you have already repaid it."
 }
 
-func paidWords(rent payment.RentpaidAmounts) (string, error) {
+func paidWords(rent payment.Amounts) (string, error) {
 	rent = slices.DeleteFunc(rent.ByMonth(), func(a payment.Amount) bool { return a.State != payment.Paid || a.On.IsZero() })
 	var latest core.Date
 	for _, a := range rent {

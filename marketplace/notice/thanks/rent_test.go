@@ -10,7 +10,7 @@ import (
 
 func TestThePaymentIsAllThatWasPaidOnOneDay(t *testing.T) {
 	january, february := core.NewDate(2027, 1, 1), core.NewDate(2027, 2, 1)
-	rent := payment.RentpaidAmounts{
+	rent := payment.Amounts{
 		{Month: february, Pence: 900_00, State: payment.Sent, On: february + 40},
 		{Month: january, Pence: 120_00, State: payment.Paid, On: february},
 		{Month: january, Pence: -20_00, State: payment.Paid, On: february + 30},
@@ -28,7 +28,7 @@ func TestThePaymentIsAllThatWasPaidOnOneDay(t *testing.T) {
 }
 
 func TestTheDraftSaysWhatIsToRecover(t *testing.T) {
-	rent := payment.RentpaidAmounts{
+	rent := payment.Amounts{
 		{Pence: 230_00, State: payment.Paid},
 		{Pence: -140_00, State: payment.Sent, Recovery: true},
 		{Pence: -10_00, State: payment.NotSent},

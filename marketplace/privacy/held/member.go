@@ -61,7 +61,7 @@ func ReadMember(ctx context.Context, src MemberSource, ref *assets.Reference, pe
 	if err != nil {
 		return nil, err
 	}
-	g := &memberGatherer{ctx: command.Begin(ctx), src: src} // each stay needs its room
+	g := &memberGatherer{ctx: command.BeginSeries(ctx), src: src} // each stay needs its room
 	g.gatherer = gatherer{Record: &Record{system: report.SystemOf(me), practice: me.Rehearsal, Member: person}, ref: ref, members: members, listed: map[Item]bool{}}
 	inView := func(read func(command.View) error) func() error {
 		return func() error { return src.WithView(ctx, read) }
@@ -242,7 +242,7 @@ func (g *memberGatherer) readOffers() error {
 }
 
 func (g *memberGatherer) addOffer(v command.View, o *core.Offer) error {
-	words, err := volunteers.Words(o, v.Text)
+	words, err := volunteers.OfferWords(o, v.Text)
 	f := &o.Facts
 	var days []string
 	for i := range 7 {

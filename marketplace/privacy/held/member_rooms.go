@@ -100,7 +100,7 @@ func (g *memberGatherer) addRoom(v command.View, r *core.Room) (title string, _ 
 		}
 	}
 	for _, c := range r.Commutes {
-		pairs = append(pairs, "Travel to "+g.ref.SiteName(c.Site), rooms.Answer(c).Label())
+		pairs = append(pairs, "Travel to "+g.ref.SiteName(c.Site), rooms.CommuteAnswer(c).Label())
 	}
 	for _, d := range r.Declarations {
 		pairs = append(pairs, "The room is part of", d.Premises.Label(), "You have permission to let it", yesNo(d.Consents))
@@ -144,9 +144,9 @@ func (g *memberGatherer) addStay(title string, b *core.Booking) error {
 	if b.Facts.People[0].IsZero() { // the user is kept from its guest
 		return nil
 	}
-	theNights := bookings.Dates(bookings.BookingRow{Dates: b.Dates, ArrivedOn: b.ArrivedOn, LeftOn: b.LeftOn})
+	stayed := bookings.ShownDates(bookings.BookingRow{Dates: b.Dates, ArrivedOn: b.ArrivedOn, LeftOn: b.LeftOn})
 	pairs := []string{
-		"Nights", theNights.String(), "Guests", number(len(b.Facts.People)), "Rent", b.Week.Week(),
+		"Nights", stayed.String(), "Guests", number(len(b.Facts.People)), "Rent", b.Week.Week(),
 		"Status", b.StateAt(g.now).ForHost(b.Dates, b.LeftOn).Label(),
 		"Requested by", g.nameOf(b.Facts.Lead) + ", " + g.ref.OrganisationName(b.Facts.GuestOrg),
 		"Rent counted from", day(b.ArrivedOn), "Moved out", day(b.LeftOn),
@@ -181,7 +181,7 @@ func (g *memberGatherer) stayDetails(b *core.Booking) (pairs []string, _ error) 
 	if why := detail.Fold.Reason; b.By == core.SideHost && why != core.ReasonOther && why != core.ReasonSafety {
 		pairs = append(pairs, "Why it ended", why.Label())
 	}
-	pay, err := payment.Read(g.ctx, g.src, &detail)
+	pay, err := payment.ReadStay(g.ctx, g.src, &detail)
 	if err == nil && (pay.Recorded() || pay.Deposit > 0) {
 		pairs = append(pairs, "Who pays", strings.Join(pay.Summary(), " "))
 	}
@@ -232,7 +232,7 @@ func describeMemberFields(fields map[core.Field]string) (pairs []string) {
 	for _, f := range slices.Sorted(maps.Keys(fields)) {
 		value := strings.TrimSpace(fields[f])
 		if f == core.FieldHousehold {
-			notes := rooms.FromStored(fields[f])
+			notes := rooms.HouseholdFromStored(fields[f])
 			value = strings.TrimSpace(notes.Company() + " " + notes.When())
 		}
 		if on, err := core.ParseDate(value); err == nil && f >= core.FieldGasSafety && f <= core.FieldElectrical {

@@ -108,7 +108,7 @@ func TestAHostsCopyHasAStayThatWasRecordedAfterwards(t *testing.T) {
 }
 
 func TestASeriesOfQueriesSeesALaterChange(t *testing.T) {
-	w, ctx := newWorld(t), command.Begin(t.Context())
+	w, ctx := newWorld(t), command.BeginSeries(t.Context())
 	b, err := w.host.BookingDetail(ctx, w.booking)
 	expect.NoError(t, err)
 	blocked := core.Range{From: b.Dates.To + 10, To: b.Dates.To + 12}

@@ -51,7 +51,7 @@ func CheckRoom(v command.View, room *core.Room) (safe rooms.RoomWords, found str
 	}
 	safe, found = Check(rooms.RoomWords{
 		Title: text[core.FieldTitle], Description: text[core.FieldDescription], HouseRules: text[core.FieldHouseRules],
-		Notes: rooms.HouseholdIn(text[core.FieldHousehold], room.Facts.Features),
+		HouseholdNotes: rooms.HouseholdIn(text[core.FieldHousehold], room.Facts.Features),
 	}, room.Facts.Supply, known)
 	return safe, found, nil
 }

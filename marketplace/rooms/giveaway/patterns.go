@@ -9,7 +9,7 @@ import (
 )
 
 // Removed replaces each detail.
-const Removed = guests.Removed
+const Removed = guests.RemovedMark
 
 const (
 	roads = `road|rd|street|avenue|ave|lane|crescent|mews|grove`

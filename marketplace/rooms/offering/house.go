@@ -31,7 +31,7 @@ func SameHouse(ctx context.Context, src Rooms, d *rooms.RoomDetail) (others []ro
 		if err != nil {
 			return nil, err
 		}
-		together := d.Address != "" && other.Address != "" && rooms.IsSame(d.Address, other.Address)
+		together := d.Address != "" && other.Address != "" && rooms.IsSameAddress(d.Address, other.Address)
 		if together && other.Mine && other.State != core.RoomRetired {
 			others = append(others, other)
 		}

@@ -184,12 +184,12 @@ func (c Claim) Decide(v command.View) ([]core.Draft, error) {
 	if err != nil || r.Owner != me || home.Owner != me {
 		return rooms.ClaimRoom{Room: c.Room}.Decide(v)
 	}
-	theRooms, err := v.Index().Rooms(command.RoomSet{Hosts: []core.ID{me}})
+	own, err := v.Index().Rooms(command.RoomSet{Hosts: []core.ID{me}})
 	if err != nil {
 		return nil, err
 	}
 	all := []command.Command{rooms.ClaimRoom{Room: r.ID, Home: home.ID}}
-	for _, row := range slices.DeleteFunc(theRooms, func(x command.RoomPlace) bool { return x.Home != home.ID || x.ID == r.ID }) {
+	for _, row := range slices.DeleteFunc(own, func(x command.RoomPlace) bool { return x.Home != home.ID || x.ID == r.ID }) {
 		other, err := v.Room(row.ID)
 		if err != nil {
 			return nil, err

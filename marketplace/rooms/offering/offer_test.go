@@ -81,7 +81,7 @@ func TestALeadsNumberStaysInTheirListing(t *testing.T) {
 	for roles, want := range map[core.Roles]string{core.RoleHost: "07700 900101", core.RoleHost | core.RoleLead: ""} {
 		host := w.Join("Siân Rees", "RA2", roles)
 		room := w.Room(host.Do(offer()).Began[0])
-		adopted, err := duty.ContactDuties(host.View(), host.Person, []core.ID{room.ID})
+		adopted, err := duty.OfMember(host.View(), host.Person, []core.ID{room.ID})
 		expect.NoError(t, err)
 		expect.Len(t, adopted, 0)
 		saved, err := members.ContactOf(host.View(), host.Person)

@@ -64,7 +64,7 @@ func (d duty) isMyTurn(began core.DeviceID, since, at core.Instant) bool {
 	if began == d.Actor().Device || d.due.Acted {
 		return true
 	}
-	from := volunteers.EndOfStandby(d.View, began, d.person.Facts.Org, since, neededBy(at))
+	from := command.EndOfStandby(d.View, began, d.person.Facts.Org, since, neededBy(at))
 	d.wakeAt(from)
 	return d.now >= from && slices.Contains(d.leads, d.person.Facts.Org)
 }

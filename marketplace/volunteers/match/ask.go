@@ -18,7 +18,7 @@ const openFor = 28 * day
 // Request is a need with the volunteers to ask.
 type Request struct {
 	Need
-	Offers []core.ID // in order, up to [volunteers.MaxCallList]; if empty, the best
+	Offers []core.ID // in order, up to [MaxCallList]; if empty, the best
 	Note   string    // for each of them
 }
 
@@ -29,7 +29,7 @@ type AskInTurn struct {
 	Each func(i int, pairing core.ID, err error)
 }
 
-// SetsDeadline marks the command for [query.ClockOff.Endangers].
+// SetsDeadline marks the command for [computer.ClockOff.Endangers].
 func (AskInTurn) SetsDeadline() {}
 
 // Decide implements [command.Command].
@@ -106,7 +106,7 @@ func (w *writer) begin(request Request, replaces ...core.ID) (none core.ID, _ er
 	}
 	before := len(w.drafts)
 	call := &core.Call{Ref: w.Next(before), Facts: core.ArrivalCall{
-		Arrival: s.ID, Help: s.kind.String(), Hours: volunteers.TurnHours(s.begins, w.today), With: replaces,
+		Arrival: s.ID, Help: s.kind.String(), Hours: command.TurnHours(s.begins, w.today), With: replaces,
 	}}
 	for _, o := range offers {
 		call.Facts.List = append(call.Facts.List, o.ID)
@@ -120,11 +120,11 @@ func (w *writer) begin(request Request, replaces ...core.ID) (none core.ID, _ er
 }
 
 func (r *roster) listOffers(s *seeker, ids []core.ID) (all []*offer, _ error) {
-	if len(ids) > volunteers.MaxCallList {
-		return nil, core.Errorf(core.Invalid, "Select up to %d volunteers.", volunteers.MaxCallList).On("offers")
+	if len(ids) > MaxCallList {
+		return nil, core.Errorf(core.Invalid, "Select up to %d volunteers.", MaxCallList).On("offers")
 	}
 	if len(ids) == 0 {
-		for _, o := range onePerVolunteer(r.rankOptions(s), volunteers.MaxCallList) {
+		for _, o := range onePerVolunteer(r.rankOptions(s), MaxCallList) {
 			all = append(all, o.offer)
 		}
 	}
@@ -257,3 +257,9 @@ func (c StopSearch) Decide(v command.View) ([]core.Draft, error) {
 		return w.drafts, nil
 	})
 }
+
+// A call for help asks volunteers in turn with the entries of a call for a bed. Its List holds offers, and its With the
+// pairing that it replaces, if any.
+
+// MaxCallList is how many rooms or offers a call can list.
+const MaxCallList = core.MaxCallList

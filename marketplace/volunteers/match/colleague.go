@@ -26,7 +26,7 @@ func Colleagues(v command.View, org string) ([]Colleague, error) {
 			if !r.succeeded(err) || !r.mayActFor(a.Facts.Org) || org != "" && org != a.Facts.Org {
 				continue
 			}
-			known, err := volunteers.ArrivalMatchFacts(a, r.Opened)
+			known, err := volunteers.MatchFactsOf(a, r.Opened)
 			if !r.succeeded(err) || !known.Readable {
 				continue
 			}

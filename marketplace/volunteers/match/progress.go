@@ -9,6 +9,7 @@ import (
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 // Search is how far the search for one volunteer has got.
@@ -98,7 +99,7 @@ func (r *roster) describeSearch(s *search) Search {
 		}
 	}
 	for _, p := range open {
-		may, err := bookings.MayAnswer(r.View, p.offer)
+		may, err := volunteers.MayAnswer(r.View, p.offer)
 		out.Open = append(out.Open, Answer{p.ID, r.personName(p.offer.Facts.Volunteer), r.succeeded(err) && may, !p.ConsentAt.IsZero()})
 	}
 	out.Stalled = s.isStalled()

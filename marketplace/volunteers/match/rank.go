@@ -204,7 +204,7 @@ func (r *roster) describeCandidate(s *seeker, o *offer) Candidate {
 func (r *roster) ownWords(o *offer) (title, note string) {
 	if o.words == nil {
 		var err error
-		o.words, err = volunteers.Words(o.Offer, r.Text)
+		o.words, err = volunteers.OfferWords(o.Offer, r.Text)
 		r.succeeded(err)
 	}
 	if o.words[core.FieldTitle] != o.Facts.Kind.Label() {

@@ -158,7 +158,7 @@ func (r *roster) isConfidential(o *core.Offer) bool {
 	if !slices.Contains([]core.OfferKind{core.OfferCoach, core.OfferMentor, core.OfferOther}, o.Facts.Kind) {
 		return o.Facts.Kind == core.OfferWorship
 	}
-	words, err := volunteers.Words(o, r.Text)
+	words, err := volunteers.OfferWords(o, r.Text)
 	return r.succeeded(err) && volunteers.IsConfidentialHelp(words[core.FieldTitle])
 }
 

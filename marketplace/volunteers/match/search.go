@@ -60,7 +60,7 @@ func (s *seeker) wasCalled(p pairing) bool {
 
 // TurnEnd returns when a volunteer's turn ends. at is the time of one-off help.
 func TurnEnd(asked core.Instant, hours int, at core.Instant) core.Instant {
-	return min(max(volunteers.EndOfTurn(asked, hours, neededBy(at)), asked+rushTurn), cmp.Or(at, never))
+	return min(max(command.EndOfTurn(asked, hours, neededBy(at)), asked+rushTurn), cmp.Or(at, never))
 }
 
 func (r *roster) searchOf(a *core.Arrival, call *core.Call) *search {
@@ -181,7 +181,7 @@ func (r *roster) findNext(s *search) {
 	if s.next != nil && r.wishCameAfter(s.seeker, s.call) {
 		s.next, s.wishIsNew = nil, true
 	}
-	switch rushed := volunteers.EndOfTurn(r.now, 1, neededBy(s.at)) == r.now && !s.at.IsZero(); {
+	switch rushed := command.EndOfTurn(r.now, 1, neededBy(s.at)) == r.now && !s.at.IsZero(); {
 	case s.next == nil && waiting == 0:
 		s.state = bookings.CallRanOut
 	case s.next != nil && rushed && waiting < rushAsks && !consented:

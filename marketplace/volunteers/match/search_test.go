@@ -262,7 +262,7 @@ func TestOnlyTheFamilyThatGrewOutgrowsASharedCar(t *testing.T) {
 		w.lead.Do(arrivals.ChangeArrival{Arrival: asha, Facts: facts, Personal: &core.Personal{Given: "Asha"}})
 		for arrival, want := range map[core.ID]command.GapCause{asha: command.CauseTooSmall, kofi: command.CauseNone} {
 			expect.Equal(w.t, read(w, func(v command.View, p *core.Pairing) (command.Gap, error) {
-				return bookings.OfferMisfitOf(v, w.Offer(car), p)
+				return volunteers.MisfitOf(v, w.Offer(car), p)
 			}, w.Pairing(w.latest("Ann", arrival))).Cause, want)
 		}
 	}})

@@ -7,7 +7,6 @@ import (
 	"strings"
 	"sync"
 
-	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/bookings/cohort"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/guests"
@@ -71,7 +70,7 @@ type seeker struct {
 type answers struct{ byLanguage, byOrigin, wantsPickup bool }
 
 func (r *roster) answersOf(a *core.Arrival) answers {
-	given, err := volunteers.Answers(a, r.Opened)
+	given, err := volunteers.AnswersOf(a, r.Opened)
 	r.succeeded(err)
 	return answers{
 		byLanguage: given.MatchesBy(guests.MatchByLanguage), byOrigin: given.MatchesBy(guests.MatchByOrigin),
@@ -92,7 +91,7 @@ func (r *roster) seekerFor(n Need) (*seeker, error) {
 }
 
 func (r *roster) newSeeker(a *core.Arrival, kind core.OfferKind, at core.Instant) *seeker {
-	known, err := volunteers.BriefMatchFacts(a, r.Opened)
+	known, err := volunteers.BriefMatchFactsOf(a, r.Opened)
 	r.succeeded(err)
 	if kind == core.OfferPickup {
 		at = a.Facts.At
@@ -140,7 +139,7 @@ func (r *roster) locate(s *seeker) {
 		r.workplaces[place] = point{work.Lat, work.Lon}
 	}
 	s.site, s.work = s.Facts.Site, r.workplaces[place]
-	if room, err := volunteers.RoomOf(r, s.ID, max(s.Facts.Wanted().From, r.today)); r.succeeded(err) && room != nil {
+	if room, err := guests.RoomOf(r, s.ID, max(s.Facts.Wanted().From, r.today)); r.succeeded(err) && room != nil {
 		s.room.lat, s.room.lon, _ = r.ref.OutcodePosition(room.Facts.Outcode)
 	}
 }
@@ -206,7 +205,7 @@ func (r *roster) whyNotAskable(s *seeker) string {
 
 // isOutdated reports whether a request was for an earlier flight.
 func (s *seeker) isOutdated(p pairing) bool {
-	return s.kind == core.OfferPickup && volunteers.Outdates(s.Arrival, p.Pairing)
+	return s.kind == core.OfferPickup && volunteers.IsPickupOutdated(s.Arrival, p.Pairing)
 }
 
 // inState returns the seeker's pairings in a state, leaving out earlier flights and volunteers who cannot be counted on.
@@ -219,7 +218,7 @@ func (r *roster) inState(s *seeker, state core.PairingState) []pairing {
 }
 
 func (r *roster) canCountOn(p pairing) bool {
-	can, err := bookings.CanBeCountedOn(r, p.offer, p.Pairing)
+	can, err := volunteers.CanBeCountedOn(r, p.offer, p.Pairing)
 	return !r.succeeded(err) || can
 }
 

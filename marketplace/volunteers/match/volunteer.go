@@ -208,11 +208,11 @@ func (c EditProfile) Decide(v command.View) ([]core.Draft, error) {
 	}
 	c.Edit(&w.VolunteerProfile)
 	commands := []command.Command{volunteers.DescribeVolunteer{Person: c.Person, Profile: w.VolunteerProfile}}
-	theRooms, err := RoomsOf(v, c.Person)
+	offered, err := RoomsOf(v, c.Person)
 	if err != nil {
 		return nil, err
 	}
-	for _, r := range theRooms {
+	for _, r := range offered {
 		var free []core.Range
 		for _, nights := range c.Block {
 			nights.From = max(nights.From, core.DateOf(v.Now()))

@@ -9,11 +9,11 @@ import (
 	"settle.example/settle/marketplace/directory"
 )
 
-// Task is the kind of a lead's task to tell a guest about an outing.
-const Task core.TaskKind = "tell_outing"
+// TaskTellOuting is the kind of a lead's task to tell a guest about an outing.
+const TaskTellOuting core.TaskKind = "tell_outing"
 
-// NoticePrefix starts the kind of a notice that records telling a guest. The start of the offer's or event's ID follows.
-const NoticePrefix = "outing_"
+// OutingNoticePrefix starts the kind of a notice that records telling a guest. The start of the offer's or event's ID follows.
+const OutingNoticePrefix = "outing_"
 
 // Guests are invited to the events in their first weeks, shortly before each one.
 const (
@@ -21,8 +21,8 @@ const (
 	inviteDays = 14
 )
 
-// Plan is what a guest needs to know about a volunteer's outing, or an event in the directory.
-type Plan struct {
+// OutingPlan is what a guest needs to know about a volunteer's outing, or an event in the directory.
+type OutingPlan struct {
 	Of, Volunteer core.ID // Of is the offer or event
 	Title         string
 	At            core.Instant // of a volunteer's outing
@@ -32,12 +32,12 @@ type Plan struct {
 	Off           bool
 }
 
-func ofEvent(it directory.Item) Plan {
-	return Plan{Of: it.ID, Title: it.Name, Day: it.Date, LastDay: it.LastDay, Times: it.Times, Place: it.Address, Off: it.Removed}
+func ofEvent(it directory.Item) OutingPlan {
+	return OutingPlan{Of: it.ID, Title: it.Name, Day: it.Date, LastDay: it.LastDay, Times: it.Times, Place: it.Address, Off: it.Removed}
 }
 
 // When returns the day and time in words.
-func (p Plan) When() string {
+func (p OutingPlan) When() string {
 	if p.At.IsZero() {
 		return directory.Details{Date: p.Day, LastDay: p.LastDay, Times: p.Times}.When()
 	}
@@ -45,30 +45,30 @@ func (p Plan) When() string {
 }
 
 // Version changes whenever a guest must be told again, and is never zero. It is stored, so its form must not change.
-func (p Plan) Version() int64 {
+func (p OutingPlan) Version() int64 {
 	if p.Off {
 		return -1 - int64(p.At)
 	}
 	return 1 + int64(crc32.ChecksumIEEE(fmt.Appendf(nil, "%d %d %d %q %q", p.At, p.Day, p.LastDay, p.Times, p.Place)))
 }
 
-// News is a plan, with what one guest knows of it.
-type News struct {
-	Plan
+// OutingNews is a plan, with what one guest knows of it.
+type OutingNews struct {
+	OutingPlan
 	Arrival, Pairing core.ID
 	Lands            core.Date
 	Org              string // the guest's
 	Heard            int64  // the version that she last had, or zero
 }
 
-// Events returns the events that are still to come, each with what the guest's pack said about it.
-func Events(guest *core.Arrival, inPack, listed []directory.Item, today core.Date) (all []News) {
+// EventNews returns the events that are still to come, each with what the guest's pack said about it.
+func EventNews(guest *core.Arrival, inPack, listed []directory.Item, today core.Date) (all []OutingNews) {
 	lands := guest.Facts.At.Date()
 	for _, it := range listed {
 		if it.Date.IsZero() || it.Past(today) {
 			continue
 		}
-		n := News{Plan: ofEvent(it), Arrival: guest.ID, Org: guest.Facts.Org, Lands: lands}
+		n := OutingNews{OutingPlan: ofEvent(it), Arrival: guest.ID, Org: guest.Facts.Org, Lands: lands}
 		for _, was := range inPack {
 			if was.ID == it.ID && !was.Removed && !was.Past(lands) {
 				n.Heard = ofEvent(was).Version()
@@ -81,7 +81,7 @@ func Events(guest *core.Arrival, inPack, listed []directory.Item, today core.Dat
 
 // IsDue reports whether the guest has to be told. A volunteer's cancelled outing is always news, because the volunteer
 // may have been in touch.
-func (n News) IsDue(today core.Date) bool {
+func (n OutingNews) IsDue(today core.Date) bool {
 	switch {
 	case n.Heard == n.Version():
 		return false
@@ -94,7 +94,7 @@ func (n News) IsDue(today core.Date) bool {
 }
 
 // Told returns the record that the guest has been told. It is about her, so that no version takes it for a call to the volunteer.
-func (n News) Told() core.NoticeGiven {
-	key := core.NoticeKey{Kind: core.TaskKind(NoticePrefix + n.Of.String()[:10]), About: n.Arrival, Cause: n.Version()}
+func (n OutingNews) Told() core.NoticeGiven {
+	key := core.NoticeKey{Kind: core.TaskKind(OutingNoticePrefix + n.Of.String()[:10]), About: n.Arrival, Cause: n.Version()}
 	return core.NoticeGiven{Key: key, Outcome: core.NoticePhoned}
 }

@@ -1,7 +1,7 @@
 // Package waiting lists the people who are waiting for a volunteer, and says what a lead can do about each wish.
 // [arrivals.Journey.AwaitedHelp] decides who is waiting.
 //
-// It also decides which requests for help are one outing ([KeyOf]), and what its guests must be told ([News]).
+// It also decides which requests for help are one outing ([OutingKeyOf]), and what its guests must be told ([OutingNews]).
 package waiting
 
 import (

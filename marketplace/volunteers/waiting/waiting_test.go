@@ -251,8 +251,8 @@ func (s scheme) randomHistory(r *rand.Rand) (people []core.ID) {
 func (s scheme) pages() string {
 	ctx, lacks := s.T.Context(), s.lacks()
 	paper := sure(sure(progress.Read(ctx, s.lead, s.Now)).BoardPaper(ctx, progress.PaperPeriod{Months: 12}))
-	year := nights.NightsFilter{From: core.DateOf(markettest.Start), To: core.DateOf(s.Now) + 1}
-	all := []any{lacks, s.tasks("waiting_for_help"), paper, sure(nights.Read(ctx, s.lead, year))}
+	year := nights.Filter{From: core.DateOf(markettest.Start), To: core.DateOf(s.Now) + 1}
+	all := []any{lacks, s.tasks("waiting_for_help"), paper, sure(nights.CountHelp(ctx, s.lead, year))}
 	searches := sure(match.Read(ctx, s.lead, match.Searches, nil))
 	for _, kind := range ongoing {
 		lines := s.proposed(kind)

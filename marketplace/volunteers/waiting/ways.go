@@ -87,7 +87,7 @@ func (c Replace) Decide(v command.View) ([]core.Draft, error) {
 	if c.Unsuited {
 		cancel.Reason = core.ReasonNotSuitable
 	}
-	words, err := volunteers.Words(o, v.Text)
+	words, err := volunteers.OfferWords(o, v.Text)
 	if err != nil {
 		return nil, err
 	}
@@ -109,7 +109,7 @@ func setWish(v command.View, arrival core.ID, kind core.OfferKind, wish core.Wis
 	if err != nil {
 		return nil, err
 	}
-	known, err := volunteers.ArrivalMatchFacts(a, v.Opened)
+	known, err := volunteers.MatchFactsOf(a, v.Opened)
 	if err != nil {
 		return nil, err
 	}

@@ -1,4 +1,0 @@
-package setup
-
-// Reachable tells whether there is a keyring to ask.
-var Reachable = reachable

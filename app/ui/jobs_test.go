@@ -1,0 +1,130 @@
+package ui
+
+import (
+	"io/fs"
+	"os"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"settle.example/settle/internal/test/expect"
+	"settle.example/settle/marketplace/core"
+)
+
+func TestEveryJobIsComplete(t *testing.T) {
+	for block := range strings.SplitSeq(withoutComments(jobsFile), "\n\n") {
+		lines := strings.Split(block, "\n")
+		if len(lines) < 3 {
+			t.Fatalf("%q has too few lines", block)
+		}
+		who, routes, _ := strings.Cut(lines[1], ": ")
+		if _, err := core.ParseRoles(who); err != nil && who != "everyone" || routes == "" {
+			t.Errorf("%s: cannot read %q", lines[0], lines[1])
+		}
+		for name := range strings.SplitSeq(lines[2], ", ") {
+			if left := strings.Join(searchTerms(name), " "); slices.Contains([]string{"", "no", "guest", "room", "bed"}, left) {
+				t.Errorf("%s: %q is only %q without its filler, so it would match too much", lines[0], name, left)
+			}
+		}
+	}
+}
+
+func TestEveryLabelThatAJobQuotesExists(t *testing.T) {
+	var source strings.Builder
+	for _, folder := range []string{"../..", "../../../internal/feature"} {
+		files := os.DirFS(folder)
+		expect.NoError(t, fs.WalkDir(files, ".", func(path string, _ fs.DirEntry, err error) error {
+			if err != nil || !strings.HasSuffix(path, ".go") || strings.HasSuffix(path, "_test.go") {
+				return err
+			}
+			text, err := fs.ReadFile(files, path)
+			source.Write(text)
+			return err
+		}))
+	}
+	for _, quoted := range regexp.MustCompile(`“(.*?)”`).FindAllStringSubmatch(withoutComments(jobsFile), -1) {
+		if !strings.Contains(source.String(), `"`+quoted[1]+`"`) {
+			t.Errorf("nothing in the window is labelled %s", quoted[0])
+		}
+	}
+}
+
+func titlesFor(roles core.Roles) (titles []string) {
+	for _, job := range JobsFor(roles) {
+		titles = append(titles, job.Title)
+	}
+	return titles
+}
+
+func TestJobsAreOnlyForTheirRoles(t *testing.T) {
+	for title, roles := range map[string][]core.Roles{
+		"Pay hosts":                 {core.RoleLead, core.RoleCoordinator},
+		"Change someone’s roles":    {core.RoleRegistrar, core.RoleCoordinator},
+		"Read concerns sent to you": {core.RoleGuardian},
+		"Block nights in your room": {core.RoleHost},
+		"Stop helping someone":      {core.RoleVolunteer},
+	} {
+		for role := core.RoleHost; role <= core.RoleGuardian; role <<= 1 {
+			expect.Equal(t, slices.Contains(titlesFor(role), title), slices.Contains(roles, role), title, role)
+		}
+	}
+	titles := titlesFor(core.RoleHost | core.RoleCoordinator | core.RoleRegistrar)
+	slices.Sort(titles)
+	expect.Equal(t, len(slices.Compact(slices.Clone(titles))), len(titles), "someone with several roles gets each job once")
+}
+
+func TestWordsThatMeanTheSame(t *testing.T) {
+	for _, same := range [][]string{
+		{"did not come", "didn't come", "Didn’t turn up", "no-show", "no shows", "never arrived"},
+		{"back up", "backups", "backing up", "Backed up"},
+		{"move", "moves", "moved", "moving"},
+		{"cancel a booking", "bookings cancelled", "How do I cancel the booking?", "booking cancellation"},
+		{"reply", "replies", "replied", "answered"},
+		{"pay hosts", "paying a host", "hosts paid"},
+		{"stop", "stopped", "stopping"},
+	} {
+		for _, text := range same[1:] {
+			expect.Equal(t, searchTerms(text), searchTerms(same[0]), text)
+		}
+	}
+	for a, b := range map[string]string{"note": "not", "on leave": "leave", "move in": "move", "car": "care", "safe": "not safe"} {
+		expect.Equal(t, slices.Equal(searchTerms(a), searchTerms(b)), false, a)
+	}
+}
+
+func smallIndex() *searchIndex {
+	var x searchIndex
+	x.Add([]string{"Change a flight", "delayed"}, "Open the person.", 1)
+	x.Add([]string{"Cancel a booking"}, "The host is told.", 1)
+	x.Add([]string{"Deadlines"}, "A booking expires if the host does not answer.", 0.5)
+	return &x
+}
+
+func TestSearchIndexFinds(t *testing.T) {
+	for query, want := range map[string][]int{
+		"flight changed":             {0},
+		"Miriam is delayed in Lagos": {0},
+		"fli":                        {0},
+		"fligth":                     {0},
+		"booking":                    {1, 2},
+		"expired bookings":           {2},
+		"host in Lagos":              nil,
+		"how do I":                   nil,
+		"":                           nil,
+	} {
+		expect.Equal(t, smallIndex().Find(query), want, query)
+	}
+}
+
+func FuzzSearchIndex(f *testing.F) {
+	for _, seed := range []string{"didn’t come", "ing ed s", "ééééé", "\xff\xfe", strings.Repeat("no show ", 500)} {
+		f.Add(seed)
+	}
+	x := smallIndex()
+	f.Fuzz(func(t *testing.T, query string) {
+		if found := x.Find(query); len(found) > len(x.entries) {
+			t.Errorf("found %v", found)
+		}
+	})
+}

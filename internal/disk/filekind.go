@@ -1,7 +1,0 @@
-package disk
-
-import "io/fs"
-
-// IsOrdinary is false for a folder, link, pipe or device. Unlike [fs.FileMode.IsRegular], it accepts OneDrive's
-// placeholders, which Windows calls irregular.
-func IsOrdinary(mode fs.FileMode) bool { return mode.Type()&^fs.ModeIrregular == 0 }

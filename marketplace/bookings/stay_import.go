@@ -1,0 +1,156 @@
+package bookings
+
+import (
+	"slices"
+
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms"
+)
+
+// checkFirst leaves a future stay as a request, for the lead to look at.
+const checkFirst = rooms.Stopped | rooms.Traceable | rooms.LevelNeverSuggest&^(rooms.RequestFindings|rooms.TurnedDown|rooms.JustDeclined|rooms.WomenOnly)
+
+// BookImportedStay drafts the booking of a current or future stay.
+func BookImportedStay(f *core.StayImported, b *command.BatchView, confirmed bool) ([]core.Draft, error) {
+	r, err := b.Room(f.Room)
+	if err != nil {
+		return nil, err
+	}
+	prices, err := listRent(b, f, r)
+	if err != nil {
+		return nil, err
+	}
+	begun := f.Nights.From < core.DateOf(b.Now())
+	request, err := RequestBooking{Room: r.ID, Arrivals: f.People, Dates: f.Nights}.decide(b, rooms.WaivableFindings|livingThere.If(begun))
+	if err != nil {
+		return nil, err
+	}
+	asked, id := &request[0].Fact.(*core.BookingRequested).Facts, core.SubjectOf(b.Next(len(prices)))
+	asked.Week = f.Week
+	if begun { // all the nights have one rent
+		request[len(request)-1], asked.Deadline = movedIn(r.ID, id, f.Nights.From), command.AnswerBy(core.InstantOf(b.Now()), f.Nights.To)
+	}
+	if begun || confirmed {
+		agreed, err := AgreeImportedStay(b, f, id, slices.Concat(prices, request))
+		if err == nil {
+			return append(b.Drafts, agreed...), nil
+		}
+		if !command.IsRefusal(err) {
+			return nil, err
+		}
+	}
+	return slices.Concat(b.Drafts, prices, request), nil
+}
+
+// listRent sets the stay's weekly rent. A request needs a rent that has been listed, so it may draft a pair of prices.
+func listRent(v command.View, f *core.StayImported, r *core.Room) ([]core.Draft, error) {
+	if nights := core.Pence(f.Nights.Nights()); f.Total == core.Rent(r.Week, int(nights)) {
+		f.Week = r.Week
+	} else if f.Total > 0 {
+		f.Week = (f.Total*7 + nights/2) / nights
+	}
+	if f.Week <= 0 {
+		return nil, core.Errorf(core.Invalid, "This stay has not finished, so it needs a rent. Enter the weekly rent.").On("rent")
+	}
+	if _, listed := r.CapOf(f.Week); listed {
+		return nil, nil
+	}
+	price, err := rooms.PriceRoom{Room: r.ID, Week: f.Week}.Decide(v)
+	restorable, _ := core.UnderCap(v.System(), r.Cap, r.Facts.Area, r.Week, core.DateOf(v.Now()))
+	switch {
+	case core.CodeOf(err) == core.OverCap:
+		return nil, core.Errorf(core.Invalid, "%s", core.Sentence(err)).On("rent")
+	case err != nil && !command.IsRefusal(err):
+		return nil, err
+	case err != nil, f.Week > r.Week, restorable != core.Applied:
+		return nil, core.Errorf(core.Invalid, "This room is offered at %s. Ask whoever manages the listing to change its rent to %s, "+
+			"then try again.", r.Week.Week(), f.Week.Week()).On("rent")
+	}
+	return append(price, core.Draft{Subject: r.ID, Fact: &core.RoomPriced{Week: r.Week, Cap: r.Cap}}), nil
+}
+
+// AgreeImportedStay returns the drafts of a request with the answers of both sides. It fails if someone has to look at it first.
+func AgreeImportedStay(v command.View, f *core.StayImported, id core.ID, request []core.Draft) ([]core.Draft, error) {
+	b := command.NewBatchView(v)
+	if err := b.Follow(f.Room); err != nil {
+		return nil, err
+	}
+	b.Take(request)
+	r, booking, err := BookingOf(b, id)
+	if err != nil {
+		return nil, err
+	}
+	if err := checkWarnings(v, f, r, booking); err != nil {
+		return nil, err
+	}
+	waits := !rooms.KeptBy(r, v.Actor().Device)
+	if waits { // before the consent, so that the keeper has it when it answers
+		b.Take([]core.Draft{{Fact: &core.StayAgreed{Org: booking.Facts.GuestOrg, Booking: id, Room: r.ID, From: f.Nights.From}}})
+	}
+	if err := b.Decide(AcceptBooking{Booking: id, Via: core.ViaPhone}); err != nil || waits {
+		return b.Drafts, err
+	}
+	confirmed, err := ConfirmStay(b, id, f.Nights.From)
+	return append(b.Drafts, confirmed...), err
+}
+
+func checkWarnings(v command.View, f *core.StayImported, r *core.Room, b *core.Booking) error {
+	party, err := ReadParty(v, b.Guests())
+	if err != nil || f.Nights.From < b.Dates.From {
+		return err
+	}
+	placement := Placement{Room: r, Party: party, Nights: f.Nights}
+	if err := placement.Read(v, checkFirst); err != nil {
+		return err
+	}
+	return placement.Refusal(placement.Check(checkFirst))
+}
+
+// ConfirmStay confirms an imported stay whose nights are held, and records the arrival if it has begun.
+func ConfirmStay(v command.View, booking core.ID, from core.Date) ([]core.Draft, error) {
+	r, b, err := OnSide(v, booking, core.SideGuest)
+	if err != nil {
+		return nil, err
+	}
+	if from >= b.Facts.Dates.From {
+		return ConfirmBooking{Booking: b.ID}.Decide(v)
+	}
+	confirmed := core.Draft{Subject: r.ID, Fact: &core.BookingConfirmed{Booking: b.ID}}
+	if !b.ArrivedOn.IsZero() {
+		return []core.Draft{confirmed}, nil
+	}
+	return []core.Draft{confirmed, movedIn(r.ID, b.ID, from), {Subject: r.ID, Fact: &core.BookingArrivedOn{Booking: b.ID, On: b.Dates.From}}}, nil
+}
+
+// ImportedStayID includes the organisation, so that one cannot replace another's stays.
+type ImportedStayID struct {
+	Org  string
+	Stay core.ID
+}
+
+// ImportedStays returns the statements of kind stay.imported that apply. It takes and returns them oldest first.
+func ImportedStays(all []command.Statement) (current []command.Statement) {
+	seen := make(map[ImportedStayID]bool, len(all))
+	for _, s := range slices.Backward(all) {
+		if f, ok := s.Fact.(*core.StayImported); ok && !seen[ImportedStayID{f.Org, f.Stay}] {
+			if seen[ImportedStayID{f.Org, f.Stay}] = true; f.Nights.Nights() > 0 {
+				current = append(current, s)
+			}
+		}
+	}
+	slices.Reverse(current)
+	return current
+}
+
+// refuseImported stops nights that came from a list from being recorded a second time.
+func (p *party) refuseImported(v command.View, nights core.Range) error {
+	all, err := v.Statements(core.StayImported{}.Kind())
+	for _, s := range ImportedStays(all) {
+		if f := s.Fact.(*core.StayImported); f.Nights.Overlaps(nights) && p.includesAny(f.People) {
+			return core.Errorf(core.Invalid, "This guest’s stay from %s has already been imported. "+
+				"To change it, correct your list of stays and import it again.", f.Nights).On("dates")
+		}
+	}
+	return err
+}

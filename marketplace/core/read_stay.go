@@ -1,0 +1,86 @@
+package core
+
+import (
+	"cmp"
+	"slices"
+)
+
+// ArrivalOverdue reports whether the booking is confirmed and its first night has passed, but no arrival is recorded.
+// The guest may be living there, although none of the nights count yet.
+func (b *Booking) ArrivalOverdue(today Date) bool {
+	return b.State == StateConfirmed && b.ArrivedOn.IsZero() && b.Dates.From < today
+}
+
+// WholeStay adds the nights since an earlier arrival. A calendar cannot hold nights that were past when it was asked.
+func WholeStay(booked Range, arrived Date) Range {
+	return Range{min(booked.From, cmp.Or(arrived, booked.From)), booked.To}
+}
+
+// WholeStay returns the booked nights, and any that the guest stayed before them.
+func (b *Booking) WholeStay() Range { return WholeStay(b.Dates, b.ArrivedOn) }
+
+// Unheld returns the nights on which the guest is noted to be in the room although the calendar does not hold them.
+// Nobody else is offered these.
+func (b *Booking) Unheld() []Range {
+	if b.Noted == nil {
+		return nil
+	}
+	return SubtractRanges(b.Noted.Nights, JoinRanges([]Range{b.Held}))
+}
+
+func (r StayReport) DiffersFrom(on Date) bool { return !r.By.IsZero() && r.On != on }
+
+// undoPatience is how long an undoing waits for the keeper. By then the guest's lead has made other plans.
+const undoPatience = Instant(14 * 24 * 60 * 60)
+
+// UndoWaits reports whether a [StayUndone] is still waiting for the keeper to hold its nights again.
+func (b *Booking) UndoWaits(now Instant) bool {
+	return !b.Undo.Ask.IsZero() && now <= b.Undo.Step.At+undoPatience
+}
+
+// Reopening returns the released nights that an undoing has asked the keeper to hold again, and when it stops waiting.
+// Both are zero if there is no such undoing.
+func (b *Booking) Reopening() (nights Range, until Instant) {
+	nights = Range{cmp.Or(b.LeftOn, b.Dates.From), b.Dates.To}
+	if b.Undo.Ask.IsZero() || nights.Nights() <= 0 {
+		return Range{}, 0
+	}
+	return nights, b.Undo.Step.At + undoPatience
+}
+
+// NotReopened says why an undone departure or no-show has not reopened the booking. It is empty if there is none.
+func (b *Booking) NotReopened(now Instant) string {
+	switch {
+	case b.Undo.Refused:
+		return "The booking could not be reopened because some of its nights were blocked or booked for someone else. " +
+			"If the guest still needs a bed, they need another room."
+	case b.UndoWaits(now):
+		return "The booking will reopen when the computer that manages this room’s calendar connects. " +
+			"Until then, the nights are not held."
+	case !b.Undo.Ask.IsZero():
+		return "The booking was not reopened because the computer that manages this room’s calendar did not answer " +
+			"within 14 days. Try again, or request the room again."
+	}
+	return ""
+}
+
+// ArrivalWasUndone reports whether an arrival was recorded and then taken back, even if it has been recorded again.
+func (b *Booking) ArrivalWasUndone() bool { return !b.Undo.came.IsZero() }
+
+// EndWasUndone reports whether a departure, move or no-show was recorded and then taken back.
+func (b *Booking) EndWasUndone() bool { return !b.Undo.Step.At.IsZero() && !b.ArrivalWasUndone() }
+
+// AlsoNoted returns another guest's booking, and a night counted for it that was also noted for b. It may be nil.
+func (r *Room) AlsoNoted(b *Booking) (*Booking, Date) {
+	if b.Noted == nil {
+		return nil, 0
+	}
+	for _, other := range r.Bookings {
+		for _, taken := range b.Noted.Taken {
+			if both := other.Stay(nil).Clip(taken); both.Nights() > 0 && !slices.Equal(other.Facts.People, b.Facts.People) {
+				return other, both.From
+			}
+		}
+	}
+	return nil, 0
+}

@@ -1,0 +1,71 @@
+package core
+
+import (
+	"slices"
+	"strings"
+)
+
+// NodeOf returns the node that an organisation has named.
+func (s *System) NodeOf(org string, on Date) (node NamedNode) {
+	for _, next := range s.NodesNamed {
+		if s.OrgOn(next.Org, on) != s.OrgOn(org, on) {
+			continue
+		}
+		if !node.Device.IsZero() {
+			next.Since = node.Since
+		}
+		node = next
+	}
+	if !node.Device.IsZero() {
+		owner, member := s.ActorOf(node.Device)
+		node.Active = member && s.Belongs(owner, org, on)
+	}
+	return node
+}
+
+// NamedNodes returns the node of each organisation that has named one.
+func (s *System) NamedNodes(on Date) (all []NamedNode) {
+	for _, n := range s.NodesNamed {
+		if node := s.NodeOf(n.Org, on); !node.Device.IsZero() && !slices.Contains(all, node) {
+			all = append(all, node)
+		}
+	}
+	return all
+}
+
+// WasNamed reports whether a device is, or ever was, a named node.
+func (s *System) WasNamed(device DeviceID) bool {
+	return slices.ContainsFunc(s.NodesNamed, func(n NamedNode) bool { return n.Device == device })
+}
+
+// AlwaysOnName is the member's name that is reserved for always-on computers. It is stored, so it must never change.
+const AlwaysOnName = "Always-on computer"
+
+// IsAlwaysOn reports whether a member stands for an always-on computer, and is not a person. It has the least role, and
+// either the reserved name or only named nodes. What a computer says about itself does not count.
+func (s *System) IsAlwaysOn(member ID, name string) bool {
+	if p := s.Persons[member]; p == nil || p.Roles != RoleVolunteer {
+		return false
+	}
+	if strings.EqualFold(name, AlwaysOnName) {
+		return true
+	}
+	owns := func(n NamedNode) bool { return s.Devices[n.Device] != nil && s.Devices[n.Device].Person == member }
+	if !slices.ContainsFunc(s.NodesNamed, owns) {
+		return false
+	}
+	for id, d := range s.Devices {
+		if d.Person == member && !d.Revoked && !s.WasNamed(id) {
+			return false
+		}
+	}
+	return true
+}
+
+// Nodes returns the active always-on devices, sorted by id.
+func (s *System) Nodes() []Node {
+	return slices.DeleteFunc(slices.Clone(s.NodesAnnounced), func(n Node) bool {
+		_, ok := s.ActorOf(n.Device)
+		return !ok
+	})
+}

@@ -1,0 +1,79 @@
+package intake
+
+import (
+	"context"
+	"slices"
+	"strings"
+
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
+)
+
+// memberIndex finds members by the details that this computer can read.
+type memberIndex struct {
+	byEmail map[string]*members.KnownMember
+	byName  map[string][]*members.KnownMember // by organisation and wordsOf
+	byID    map[core.ID]*members.KnownMember  // also by those of merged records
+	invited map[core.ID]bool                  // to use Settle, or already using it
+	erased  erasedMembers
+	mayAdd  bool
+	isLead  bool
+}
+
+func indexMembers(ctx context.Context, store Store) (*memberIndex, error) {
+	x := &memberIndex{byEmail: map[string]*members.KnownMember{}, byName: map[string][]*members.KnownMember{}}
+	var all []members.KnownMember
+	_, err := store.Do(ctx, inspection(func(v command.View) (err error) {
+		roles := v.Actor().Roles
+		x.isLead = roles.Has(core.RoleLead)
+		x.mayAdd = roles.Has(core.RoleCoordinator) || roles.Has(core.RoleRegistrar) && roles.Has(core.RoleLead)
+		x.invited = map[core.ID]bool{}
+		for _, i := range v.System().Invitations {
+			x.invited[i.Person] = true
+		}
+		if all, err = members.AllKnown(v); err != nil {
+			return err
+		}
+		if err := x.erased.read(v); err != nil {
+			return err
+		}
+		return x.erased.readAdded(v, all)
+	}))
+	if ctx.Err() != nil {
+		return nil, stopped(ctx.Err())
+	}
+	x.byID = map[core.ID]*members.KnownMember{}
+	for i := range all {
+		m := &all[i]
+		if m.Name == "" || x.erased.has(m.ID) { // the founder's name cannot be erased
+			continue
+		}
+		for _, record := range append([]members.KnownMember{*m}, m.Duplicates...) {
+			x.byID[record.ID] = m
+		}
+		for _, name := range everyName(m) {
+			if key := m.Org + " " + wordsOf(name); !slices.Contains(x.byName[key], m) {
+				x.byName[key] = append(x.byName[key], m)
+			}
+		}
+		for _, email := range m.Emails {
+			if x.byEmail[email] == nil || strings.EqualFold(m.Contact.Email, email) {
+				x.byEmail[email] = m
+			}
+		}
+	}
+	return x, err
+}
+
+func (x *memberIndex) withEmail(email string) *members.KnownMember {
+	return x.byEmail[strings.ToLower(email)]
+}
+
+// withName returns the only member with a name, unless the row and the member have different email addresses.
+func (x *memberIndex) withName(name, org, email string) *members.KnownMember {
+	if all := x.byName[org+" "+wordsOf(name)]; len(all) == 1 && (email == "" || all[0].Contact.EmailIn.IsZero()) {
+		return all[0]
+	}
+	return nil
+}

@@ -1,0 +1,33 @@
+package notice
+
+import (
+	"os"
+	"regexp"
+	"strings"
+	"testing"
+
+	"settle.example/settle/internal/test/expect"
+	"settle.example/settle/marketplace/core"
+)
+
+// checkStates counts the constants in the source, so that a new state fails here until it has a row.
+func checkStates[S core.BookingState | core.ChangeState | core.PairingState](t *testing.T, file, name string) {
+	t.Helper()
+	source, err := os.ReadFile("../../../marketplace/" + file)
+	expect.NoError(t, err)
+	block := regexp.MustCompile(`(?s)\w+ ` + name + ` = iota\n.*?\n\)`).Find(source)
+	states := strings.Split(strings.TrimSuffix(string(block), "\n)"), "\n")
+	expect.AtLeast(t, len(states), 2, name)
+	for i, state := range states {
+		for _, agreed := range []bool{false, true} {
+			v := VerdictOf(S(i), Circumstances{Agreed: agreed})
+			expect.Equal(t, v.Kind != 0, v.Silence == "", state, "needs either news or a silence")
+		}
+	}
+}
+
+func TestEveryStateHasNewsOrASilence(t *testing.T) {
+	checkStates[core.BookingState](t, "core_codes.go", "BookingState")
+	checkStates[core.ChangeState](t, "core_booking.go", "ChangeState")
+	checkStates[core.PairingState](t, "core_codes.go", "PairingState")
+}

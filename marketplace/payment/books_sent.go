@@ -1,0 +1,134 @@
+package payment
+
+import (
+	"slices"
+
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+)
+
+// mark applies a statement that a list was paid, or undoes one.
+func (l *exported) mark(f *core.RentPaid, step Step) {
+	l.outside = l.outside || f.Outside
+	l.paid = f.Outside || f.Undated || !f.On.IsZero()
+	l.paidOn, l.marked = f.On, step
+	l.markers = append(l.markers, step.Ref.Device)
+}
+
+// withdrawn reports whether "paid outside Settle" has been undone. The rows still count, but finance has never had them.
+func (l *exported) withdrawn() bool { return l.outside && !l.paid }
+
+// isPartial reports whether the list only records that some of the month's hosts were paid outside Settle. It covers no
+// nights, so the other hosts' rent is still due.
+func (l *exported) isPartial() bool { return l.outside && l.Through == l.Month }
+
+// twins returns the lists with the same total that were made on other computers, unaware of this one. Marking the month as
+// paid marks them all, which shows that somebody has seen them together.
+func (l *exported) twins(unreplaced []*exported) (all []*exported) {
+	for _, other := range unreplaced {
+		if other.counts || other.Month != l.Month || other.Org != l.Org || other.withdrawn() || other.outside && l.outside {
+			continue
+		}
+		markedOther := func(d core.DeviceID) bool { return slices.Contains(other.markers, d) }
+		seen := l.paid && slices.ContainsFunc(l.markers, markedOther)
+		if owed := total(l.Rows).Owed; !seen && owed != 0 && owed == total(other.Rows).Owed {
+			all = append(all, other)
+		}
+	}
+	return all
+}
+
+// sentRows returns the rows of all the lists that count.
+func sentRows(lists []*exported) (rows []sentRow) {
+	for _, list := range lists {
+		if list.counts {
+			rows = append(rows, list.history()...)
+		}
+	}
+	return rows
+}
+
+func (r sentRow) amount() Amount {
+	a := Amount{Booking: r.Booking, Month: monthOf(r.From).From, Pence: r.Owed, State: NotSent}
+	a.Nights = core.Range{From: r.From, To: r.From + core.Date(max(r.Nights, -r.Nights))}
+	if r.sent != nil && !r.sent.outside {
+		a.Exported = Step{Ref: r.sent.ref, Clock: r.sent.clock}
+	}
+	switch {
+	case r.paid != nil:
+		a.State, a.On, a.Marked = Paid, r.paid.on, r.paid.step
+		a.Recovery = r.paid.pence < 0
+	case r.missed():
+		a.State, a.Missed, a.Marked = Sent, true, r.own.step
+	case r.sent != nil:
+		a.State, a.On = Sent, r.sent.on
+	}
+	return a
+}
+
+// formerHost returns who the row was exported for, if the room now has another host.
+func (r sentRow) formerHost(room *core.Room, merges command.Merges) core.ID {
+	if r.sent == nil {
+		return core.ID{}
+	}
+	then := merges.Kept(room.HostAt(r.sent.clock))
+	if then == merges.Kept(room.HostPerson()) {
+		return core.ID{}
+	}
+	return then
+}
+
+// HostRent returns a host's rent in some rooms. Exported rent stays with whoever was the host then. A room's ID stands for
+// its present host.
+func (b *Books) HostRent(host core.ID, rooms []*core.Room, merges command.Merges) (all Amounts) {
+	roomOf := map[core.ID]*core.Room{}
+	for _, room := range rooms {
+		for _, booking := range room.Bookings {
+			roomOf[booking.ID] = room
+		}
+	}
+	lists := b.unreplaced()
+	isTheirs := func(r sentRow) bool {
+		room := roomOf[r.Booking]
+		if room == nil || b.hides(r.Booking) {
+			return false
+		}
+		hostsNow := host == room.ID || host == merges.Kept(room.HostPerson())
+		former := r.formerHost(room, merges)
+		return former == host || former.IsZero() && hostsNow
+	}
+	for _, list := range lists {
+		if list.counts {
+			all = append(all, list.amounts(isTheirs)...)
+		}
+	}
+	unexported, _ := b.unexported(lists, everyMonth, b.index())
+	for _, row := range unexported {
+		r := sentRow{RentRow: row}
+		if isTheirs(r) {
+			all = append(all, r.amount())
+		}
+	}
+	return all
+}
+
+// amounts returns some of a list's rows as their host sees them.
+func (l *exported) amounts(wanted func(sentRow) bool) (all Amounts) {
+	rows, owesTrust := l.history(), map[Payee]bool{}
+	for _, b := range balance(rows) {
+		owesTrust[b.Payee] = b.ToRecover > 0
+	}
+	for _, r := range rows {
+		if !wanted(r) {
+			continue
+		}
+		a := r.amount()
+		a.List = ListKey{Org: l.books.Facts.Org, Month: l.Month}
+		if a.State == Sent && owesTrust[r.payee] {
+			a.Recovery, a.Missed = true, false
+			a.On, a.Marked = 0, Step{}
+		}
+		all = append(all, a)
+	}
+	return all
+}

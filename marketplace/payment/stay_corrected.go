@@ -1,0 +1,55 @@
+package payment
+
+import (
+	"slices"
+
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/nights"
+)
+
+// Corrected returns the stay as it would be with a booking's rents, other nights and any terms among some drafts.
+func (s Stay) Corrected(b *core.Booking, theNights core.Range, drafts []core.Draft) Stay {
+	if s.days = bookings.StayDaysOf(b.WithDues(s.dues)); s.days.Paid.From != theNights.From {
+		s.days.Paid, s.days.MovesIn, s.days.Undecided = theNights, theNights.From, false
+	}
+	s.nights, s.priced = theNights, nights.Stay{Week: b.Week, Earlier: b.Earlier, Began: theNights.From}
+	for _, d := range drafts {
+		switch d.Fact.(type) {
+		case *core.PaymentSet, *core.TermsCarried:
+			s.facts.Entries = append(slices.Clip(s.facts.Entries), &core.Entry{Fact: d.Fact})
+		}
+	}
+	s.resolve()
+	return s
+}
+
+// Of returns the stay with the nights and rents of another reading of its booking.
+func (s Stay) Of(b *core.Booking) Stay {
+	return s.Corrected(b, bookings.StayDaysOf(b.WithDues(s.dues)).Paid, nil)
+}
+
+// AsRecorded returns the stay as if no landing were late. Lists of rent and recorded terms use it, so that every version has
+// the same. People should only read it in a proposal that decides the first night.
+func (s Stay) AsRecorded() Stay {
+	if !s.days.Recorded {
+		s.dues = nil
+	}
+	if s.days.Undecided {
+		first := s.days.Booked.From
+		s.nights.From, s.priced.Began, s.days.Paid.From, s.days.Undecided = first, first, first, false
+	}
+	s.guests = slices.Clone(s.guests)
+	for i := range s.guests {
+		elsewhere := slices.Clone(s.guests[i].elsewhere)
+		for j := range elsewhere {
+			other := &elsewhere[j]
+			other.nights.From, other.empty = other.nights.From-core.Date(other.empty), 0
+		}
+		s.guests[i].elsewhere = elsewhere
+	}
+	if !s.Booking.IsZero() {
+		s.resolve()
+	}
+	return s
+}

@@ -1,0 +1,93 @@
+package sqlite
+
+import (
+	"cmp"
+	"slices"
+
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/privacy/visibility"
+	"settle.example/settle/marketplace/rooms"
+	"settle.example/settle/marketplace/volunteers"
+)
+
+// roomsOfHost selects one room, and the rooms of a list of records, which it takes twice.
+const roomsOfHost = `(SELECT room FROM room WHERE room = ` + numberOf + ` OR host IN (SELECT unhex(value) FROM json_each(?))
+	OR host IS NULL AND owner IN (SELECT unhex(value) FROM json_each(?)))`
+
+func (x storeIndex) ShownBookings(of core.ID) ([]bookings.BookingDetail, error) {
+	records, err := x.a.withDuplicates(x.ctx, of)
+	if err != nil {
+		return nil, err
+	}
+	var w where
+	w.and(`b.booking IN (SELECT booking FROM booking WHERE id = ? UNION ALL SELECT booking FROM booking_person WHERE arrival = ?
+		UNION ALL SELECT booking FROM booking WHERE room IN `+roomsOfHost+`)`, of, of, of, records, records)
+	x.a.noDraftsOfOthers(&w)
+	x.a.onlyOwnBeds(&w)
+	rows, err := x.a.bookingsWhere(x.ctx, w)
+	if err != nil {
+		return nil, err
+	}
+	if x.a.folds == nil { // a host's bookings share a few rooms
+		x.a.folds = map[aggregateOfKind]folded{}
+	}
+	var all []bookings.BookingDetail
+	for _, row := range slices.Backward(rows) {
+		_, b, err := x.a.booking(x.ctx, row.Booking)
+		if err != nil {
+			return nil, err
+		}
+		d := bookings.BookingDetail{BookingRow: row, Fold: *b}
+		if d.RecordedBy, err = x.a.person(x.ctx, b.RecordedBy); err != nil {
+			return nil, err
+		}
+		if err := x.a.fillSteps(x.ctx, &d); err != nil {
+			return nil, err
+		}
+		all = append(all, d)
+	}
+	return all, nil
+}
+
+func (x storeIndex) ShownPairings(of core.ID) (all []volunteers.PairingRow, _ error) {
+	if x.a.sys.Persons[of] == nil {
+		return x.a.pairings(x.ctx, volunteers.PairingFilter{Arrival: of})
+	}
+	offers, err := x.OffersBy(of)
+	for _, offer := range offers {
+		rows, err := x.a.pairings(x.ctx, volunteers.PairingFilter{Offer: offer})
+		if err != nil {
+			return nil, err
+		}
+		all = append(all, rows...)
+	}
+	return all, err
+}
+
+func (x storeIndex) ShownRooms(host core.ID) ([]rooms.RoomRow, error) {
+	records, err := x.a.withDuplicates(x.ctx, host)
+	if err != nil {
+		return nil, err
+	}
+	var w where
+	w.and("r.room IN "+roomsOfHost, host, records, records)
+	x.a.onlyShownRooms(&w)
+	return x.a.rooms(x.ctx, w, -1, 0)
+}
+
+func (x storeIndex) ShownEntries(record core.ID) ([]*core.Entry, error) {
+	if !x.a.seesAll(visibility.Arrivals) { // a colleague who already lives here is in no list of arrivals
+		f, err := x.a.fold(x.ctx, record, core.AggregateArrival)
+		if err != nil || f.arrival != nil && (f.arrival.Pastoral() != x.a.me.Person || x.a.me.Roles == 0) {
+			return nil, cmp.Or(err, visibility.Arrivals.Refusal())
+		}
+	}
+	entries, err := entriesWhere(x.ctx, x.a.querier, "aggregate = "+numberOf+" AND outcome = {outcome: applied}", record)
+	return foldable(x.a.mask.earlier(entries)), err
+}
+
+func (x storeIndex) ShownTerms(org string) ([]*core.Entry, error) {
+	facts, err := x.a.paymentFacts(x.ctx, org)
+	return slices.DeleteFunc(facts.Entries, func(e *core.Entry) bool { return x.a.mask != nil && x.a.mask.later[e.Ref] }), err
+}

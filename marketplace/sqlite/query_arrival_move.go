@@ -1,0 +1,100 @@
+package sqlite
+
+import (
+	"context"
+	"slices"
+
+	"settle.example/settle/internal/written"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
+	"settle.example/settle/marketplace/today"
+)
+
+// readMoves reads the arrivals who are waiting to move, and those who have moved to the user's trusts and have no lead.
+func (a *asking) readMoves(ctx context.Context, rows *today.Rows) (err error) {
+	if len(a.affairs(ctx).Orgs) == 0 {
+		return nil
+	}
+	rows.Moved, err = a.ids(ctx, `SELECT a.id FROM arrival_move m CROSS JOIN arrival a ON a.arrival = m.arrival
+		WHERE NOT a.closed AND (m.asked_for <> '' OR a.lead IS NULL AND a.org IN `+myTrusts+` AND max(m.at, a.at) > ?3)
+		ORDER BY a.at, a.id`, a.withAffairs(ctx, a.now-today.NewsDays*day)...)
+	if err != nil {
+		return err
+	}
+	return a.readExpectedTwice(ctx, rows)
+}
+
+// namesCompared bounds the names that Home decrypts to find someone who is expected twice. The next to land come first.
+const namesCompared = 120
+
+// readExpectedTwice finds people with one name and landing time, at two trusts or from two computers. A single
+// computer notices this as it adds them. Only a coordinator can read the names at two trusts.
+func (a *asking) readExpectedTwice(ctx context.Context, rows *today.Rows) error {
+	type candidate struct {
+		id   core.ID
+		org  string
+		at   core.Instant
+		last int64
+	}
+	all, err := collect(ctx, a, `WITH due AS NOT MATERIALIZED (
+			SELECT arrival, id, org, at, last_entry FROM arrival WHERE at > ?3 AND NOT closed AND (?5 OR org IN `+myTrusts+`))
+		SELECT id, org, at, last_entry FROM due WHERE at IN (
+			SELECT at FROM due CROSS JOIN entry e ON e.aggregate = due.arrival GROUP BY at
+			HAVING min(arrival) <> max(arrival) AND (min(org) <> max(org) OR min(e.id) >> 40 <> max(e.id) >> 40) ORDER BY at LIMIT ?4)
+		ORDER BY at, id LIMIT ?4`, a.withAffairs(ctx, a.now, namesCompared, a.me.Roles.Has(core.RoleCoordinator)),
+		func(c *candidate) []any { return []any{&c.id, &c.org, &c.at, &c.last} })
+	if err != nil || len(all) == 0 {
+		return err
+	}
+	lasts, names := make([]int64, len(all)), make([]string, len(all))
+	for i := range all {
+		lasts[i] = all[i].last
+	}
+	opened, err := a.personalAll(ctx, lasts)
+	if err != nil {
+		return err
+	}
+	for i, c := range all {
+		names[i] = written.Fold(nameIn(opened[i]))
+		for k, other := range all[:i] {
+			if names[i] == "" || names[i] != names[k] || other.at != c.at {
+				continue
+			}
+			if other.org != c.org || slices.Contains(a.affairs(ctx).Orgs, c.org) && !referencesDiffer(opened[i], opened[k]) {
+				rows.ExpectedTwice = append(rows.ExpectedTwice, [2]core.ID{other.id, c.id})
+				break
+			}
+		}
+	}
+	return nil
+}
+
+func referencesDiffer(one, other map[core.Field]string) bool {
+	a, b := one[core.FieldReference], other[core.FieldReference]
+	return a != "" && b != "" && a != b
+}
+
+// fillMovedGuests adds the guests who have changed organisation since the booking was made.
+func (a *asking) fillMovedGuests(ctx context.Context, d *bookings.BookingDetail) error {
+	for _, id := range d.Fold.Guests() {
+		now, _, err := plannedArrival(ctx, a, id)
+		if err != nil {
+			return err
+		}
+		org := now.Facts.Org
+		moved := org != "" && a.sys.OrgOn(org, a.today) != a.sys.OrgOn(d.GuestOrg, a.today)
+		if moved && (d.State.Open() || a.actsFor(d.GuestOrg) || a.actsFor(org)) {
+			d.MovedGuests = append(d.MovedGuests, guests.MovedGuest{Arrival: id, Org: org, Mine: a.actsFor(org)})
+		}
+	}
+	return nil
+}
+
+func (a *asking) fillMove(d *arrivals.ArrivalDetail, arrival *core.Arrival) {
+	if !arrival.Closed && !arrival.Erased {
+		d.MovingTo = arrival.MovingTo
+	}
+	d.MovedAway = !a.actsFor(d.Org) && slices.ContainsFunc(arrival.Former, func(f core.FormerOrg) bool { return a.actsFor(f.Org) })
+}

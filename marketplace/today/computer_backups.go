@@ -1,0 +1,99 @@
+package today
+
+import (
+	"cmp"
+
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/computer"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/privacy/accesslog"
+)
+
+const (
+	taskBackUp       core.TaskKind = "back_up_work"
+	taskCheckBackups core.TaskKind = "check_backups"
+	taskMoveRecovery core.TaskKind = "move_recovery_file"
+	taskRemoveOld    core.TaskKind = "remove_old_computer"
+)
+
+func (r *reader) needsBackup() bool {
+	u := r.rows.Uncopied
+	return r.hasNoCopy() || !u.Since.IsZero() && computer.IsCopyOverdue(max(u.Since, u.Connected), r.now)
+}
+
+// hasNoCopy reports whether losing this computer would lose a real scheme altogether.
+func (r *reader) hasNoCopy() bool {
+	u := r.rows.Uncopied
+	return !r.sys.Rehearsal && u.Alone && u.Never
+}
+
+// mustMoveRecovery is false for someone who is only practising, and has no backups to open.
+func (r *reader) mustMoveRecovery() bool {
+	u := r.rows.Uncopied
+	return u.Recovery.Path != "" && (u.Automatic || !r.sys.Rehearsal)
+}
+
+// isBackupUrgent reports whether a task about backups is for today, because work could be lost.
+func (r *reader) isBackupUrgent(kind core.TaskKind) bool {
+	switch kind {
+	case taskCheckBackups:
+		return r.needsBackup() || r.rows.Uncopied.Damaged
+	case taskBackUp:
+		return r.hasNoCopy()
+	}
+	return false
+}
+
+// findBackupTasks finds what would stop the user from replacing a lost computer, or is left to do afterwards.
+func (r *reader) findBackupTasks() {
+	u := &r.rows.Uncopied
+	switch {
+	case u.Problem != "":
+		r.addWorded(task{kind: taskCheckBackups}, text{title: "Check your automatic backups", detail: u.Problem})
+	case u.NotResumed:
+		r.addWorded(task{kind: taskCheckBackups}, text{
+			title:  "Turn on backups for this computer",
+			detail: "Restoring a backup does not turn on automatic backups. Choose a backup folder to protect your new work.",
+		})
+	}
+	if r.mustMoveRecovery() {
+		r.addWorded(task{kind: taskMoveRecovery}, text{
+			title:  "Move the recovery file off this computer",
+			detail: sentences(u.Recovery.Risk(), "Move it to a USB stick, or print it."),
+		})
+	}
+	if u.RecoveryUnheardOf { // the founder may have left, or never upgraded
+		r.addWorded(task{kind: taskMoveRecovery}, text{
+			title: "Check that the recovery file is somewhere safe",
+			detail: "It may still be on the computer where " + r.ownerName(r.sys.Founded.Device) + " set up Settle. " +
+				"No backup opens on another computer without it, so you could lose any work that has not been shared. " +
+				"Ask them to move or print it, or find it yourself.",
+			ways: []command.Way{{Label: "I have seen it in a safe place", Do: accesslog.Export{File: accesslog.RecoveryFile}}},
+		})
+	}
+	for _, key := range u.OldKeys {
+		r.addWorded(task{kind: taskRemoveOld, about: r.me.Person}, text{
+			title: "Remove your old computer if you no longer use it",
+			detail: "You restored a backup from computer " + shortID(key) + ", which still has access. " +
+				"If you share with colleagues, get their latest changes first. " +
+				"If someone else may have used that computer, remove it in People instead, and enter the date it was lost.",
+			ways: []command.Way{{Label: "Remove old computer", Do: members.RevokeDevice{Device: key}}},
+		})
+	}
+	r.findUncopiedWork()
+}
+
+func (r *reader) findUncopiedWork() {
+	if !r.needsBackup() {
+		return
+	}
+	u := r.rows.Uncopied
+	risk := "Your changes since " + max(u.Since, u.Connected).Date().Long() + " may be only on this computer. " +
+		"You could lose them if it breaks or is stolen."
+	advice := cmp.Or(u.Problem, "Choose a backup folder away from this computer, and Settle will make backups automatically.")
+	if !u.Alone {
+		advice += " Sharing with a colleague’s computer also keeps your work safe."
+	}
+	r.addWorded(task{kind: taskBackUp}, text{title: "Back up your work", detail: sentences(risk, advice)})
+}

@@ -111,7 +111,7 @@ linters:
       - path: _test\.go
         linters: [unparam]
         text: "always receives|is always nil"
-      # What these mean is said once: at marketplace.Fact, and at the type.
+      # What these mean is said once: at core.Fact, and at the type.
       - path: marketplace/
         linters: [revive]
         text: "exported method .*\\.(Kind|Version|Label|MarshalText) should have comment"
@@ -122,7 +122,7 @@ linters:
       - path: app/ui/uitest/
         linters: [revive]
         text: "exported method Desk\\."
-      # And these at marketplace.Index.
+      # And these at command.Index.
       - path: marketplace/markettest/
         linters: [revive]
         text: "exported method Stubs\\."

@@ -11,8 +11,8 @@ import (
 	"settle.example/settle/app/xwidget"
 )
 
-// storeCall matches a stack that passes through the code that saves or shares data.
-var storeCall = regexp.MustCompile(`(?m)^settle\.example/settle/(marketplace/sqlite|app/replication|sync)[./]`)
+// storeCall matches a stack that passes through the code that saves or shares data, other than the shared folder's.
+var storeCall = regexp.MustCompile(`(?m)^settle\.example/settle/(marketplace/sqlite[./]|app/replication\.|sync/)`)
 
 // panicked logs a page's panic and apologises. A panic in the store ends Settle instead: it may have left a lock held,
 // or memory that no longer matches the file.

@@ -102,13 +102,16 @@ func TestEveryKeyAndClickHandlerRecovers(t *testing.T) {
 	handler := regexp.MustCompile(`(?m)^func \(.*?\) (Tapped\w*|Typed(Key|Rune|Shortcut)|Dragged|DragEnd)\(.*\) \{\s.*`)
 	files, err := filepath.Glob("xwidget/*.go")
 	expect.NoError(t, err)
+	found := 0
 	for _, file := range files {
 		source, err := os.ReadFile(file)
 		expect.NoError(t, err)
 		if !strings.HasSuffix(file, "_test.go") {
 			for _, start := range handler.FindAllString(string(source), -1) {
 				expect.Contains(t, start, "defer fault.Recover()")
+				found++
 			}
 		}
 	}
+	expect.AtLeast(t, found, 40)
 }

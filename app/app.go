@@ -19,6 +19,7 @@ import (
 	"fyne.io/fyne/v2/container"
 
 	"settle.example/settle/app/backup"
+	"settle.example/settle/app/demo"
 	"settle.example/settle/app/desktop"
 	"settle.example/settle/app/desktop/fault"
 	"settle.example/settle/app/replication"
@@ -262,7 +263,7 @@ func (a *App) begin(ctx context.Context) (opened, error) {
 	if start.reference, err = a.store.Reference(ctx); err != nil {
 		return opened{}, err
 	}
-	if start.demo, err = setup.IsDemo(ctx, a.store, me); err != nil {
+	if start.demo, err = demo.Made(ctx, a.store, me); err != nil {
 		return opened{}, err
 	}
 	if start.askAboutRecovery, err = a.mustAskAboutRecovery(ctx, me); err != nil {
@@ -329,7 +330,7 @@ func (a *App) enter(start opened) {
 	a.connection = connect(a.store, start.me.Org, start.settings, a.share)
 	var leaveDemo func()
 	a.inDemo = start.demo || a.dirAfterDemo != ""
-	if a.dirAfterDemo != "" || start.demo && !setup.IsDemoRole(a.dir) { // a role opened with --data has no folder to return to
+	if a.dirAfterDemo != "" || start.demo && !demo.IsRole(a.dir) { // a role opened with --data has no folder to return to
 		leaveDemo = a.leaveDemo
 	}
 	a.shellWork, a.appearance.settings = a.work.Child(), start.settings

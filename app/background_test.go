@@ -101,7 +101,7 @@ func TestNothingUsesFynesNotifications(t *testing.T) {
 		expect.NoError(t, err)
 		for _, name := range []string{"SendNotification", "ScheduleNotification"} {
 			if strings.Contains(string(source), name) {
-				t.Errorf("%s uses %s: use package tray", path, name)
+				t.Errorf("%s uses %s: use desktop.Tray", path, name)
 			}
 		}
 	}

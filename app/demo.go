@@ -9,6 +9,7 @@ import (
 	"path/filepath"
 	"sync"
 
+	"settle.example/settle/app/demo"
 	"settle.example/settle/app/screen/firstrun"
 	"settle.example/settle/app/setup"
 	"settle.example/settle/app/ui"
@@ -24,18 +25,18 @@ func (f *firstRun) DemoAs(ctx context.Context, role core.Roles, progress func(do
 	if err := f.release(); err != nil {
 		return err
 	}
-	demo := f.demoDir()
-	dir := setup.DemoFolder(demo, role)
-	if role == core.RoleCoordinator && sqlite.Exists(demo) && !sqlite.Exists(dir) {
-		dir = demo // in an earlier version's demo, the founder is the coordinator
+	founderDir := f.demoDir()
+	dir := demo.Folder(founderDir, role)
+	if role == core.RoleCoordinator && sqlite.Exists(founderDir) && !sqlite.Exists(dir) {
+		dir = founderDir // in an earlier version's demo, the founder is the coordinator
 	}
 	if !sqlite.Exists(dir) {
-		if sqlite.Exists(demo) { // an earlier version made it, without this role's computer
-			if _, err := moveAside(demo, "earlier"); err != nil {
+		if sqlite.Exists(founderDir) { // an earlier version made it, without this role's computer
+			if _, err := moveAside(founderDir, "earlier"); err != nil {
 				return err
 			}
 		}
-		if err := setup.Demo(ctx, demo, f.a.reference, f.a.now(), progress); err != nil {
+		if err := demo.Build(ctx, founderDir, f.a.reference, f.a.now(), progress); err != nil {
 			return err
 		}
 	}
@@ -60,7 +61,7 @@ func (f *firstRun) DiscardDemo(ctx context.Context) error {
 		return err
 	}
 	me, errMe := store.Me(ctx)
-	isDemo, err := setup.IsDemo(ctx, store, me)
+	isDemo, err := demo.Made(ctx, store, me)
 	if err := errors.Join(errMe, err, store.Close()); err != nil {
 		return err
 	}
@@ -78,8 +79,8 @@ func (a *App) shareDemo() {
 		work.Start(func(ctx context.Context) {
 			oneAtATime.Lock()
 			defer oneAtATime.Unlock()
-			if err := setup.ShareDemo(ctx, store, options); ctx.Err() == nil {
-				ui.LogFailure(setup.ShareDemo, err)
+			if err := demo.Share(ctx, store, options); ctx.Err() == nil {
+				ui.LogFailure(demo.Share, err)
 			}
 		})
 	}

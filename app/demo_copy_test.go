@@ -8,7 +8,7 @@ import (
 	"testing/fstest"
 	"time"
 
-	"settle.example/settle/app/setup"
+	"settle.example/settle/app/demo"
 	"settle.example/settle/assets"
 	"settle.example/settle/internal/test/expect"
 )
@@ -36,7 +36,7 @@ func buildDemo(t *testing.T) {
 	ref, err := assets.Builtin()
 	expect.NoError(t, err)
 	dir := t.TempDir()
-	expect.NoError(t, setup.Demo(t.Context(), dir, ref, demoTime, nil))
+	expect.NoError(t, demo.Build(t.Context(), dir, ref, demoTime, nil))
 	built, files := os.DirFS(dir), fstest.MapFS{}
 	expect.NoError(t, fs.WalkDir(built, ".", func(path string, entry fs.DirEntry, err error) error {
 		if err == nil && !entry.IsDir() {

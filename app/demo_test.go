@@ -8,6 +8,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/demo"
 	"settle.example/settle/app/setup"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/internal/test/expect"
@@ -108,7 +109,7 @@ func TestEachRoleOfTheDemoOpensOnItsOwnHome(t *testing.T) {
 	}
 
 	// Leaving a role that was opened with --data would take its folder out of the demo.
-	d.dir = setup.DemoFolder(first.demoDir(), core.RoleHost)
+	d.dir = demo.Folder(first.demoDir(), core.RoleHost)
 	first.Open()
 	d.untilItSays("Decline")
 	expect.Lacks(t, d.says(), "Leave the demo")

@@ -36,7 +36,7 @@ func TestTheWindowsDriverReportsANewScale(t *testing.T) {
 	for file, want := range map[string]string{
 		"../packaging/windows/_fyne/driver/glfw/settle_windows.go": "func (w *window) SetOnRescaled(f func())",
 		"../scripts/fyne.sh": "w.resizeForScale(newWidth, newHeight)",
-		"screen_windows.go":  "interface{ SetOnRescaled(func()) }",
+		"display_windows.go": "interface{ SetOnRescaled(func()) }",
 	} {
 		source, err := os.ReadFile(file)
 		expect.NoError(t, err)

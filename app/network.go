@@ -11,7 +11,7 @@ import (
 	"settle.example/settle/app/replication"
 	"settle.example/settle/app/screen/sharing"
 	"settle.example/settle/app/ui"
-	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/computer"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/members"
@@ -182,10 +182,10 @@ func (n network) JoinAgain(ctx context.Context, file, code string) error {
 func reissueSummary(entries, left int) string {
 	said := "This computer now has a new security key."
 	if entries > 0 {
-		said += " " + xwidget.CountOf(entries, "change that you had not shared yet has been kept.", "changes that you had not shared yet have been kept.")
+		said += " " + plural.Count(entries, "change that you had not shared yet has been kept.", "changes that you had not shared yet have been kept.")
 	}
 	if left > 0 {
-		said += " " + xwidget.CountOf(left, "change", "changes") + " could not be kept. Check your most recent work."
+		said += " " + plural.Count(left, "change", "changes") + " could not be kept. Check your most recent work."
 	}
 	return said
 }
@@ -206,9 +206,9 @@ func (n network) Export(ctx context.Context, file string, what sharing.Bundle, p
 
 // exportSummary summarises an exported bundle.
 func exportSummary(c replication.Contents, file string) string {
-	what := xwidget.CountOf(whole(c.Entries), "change", "changes")
+	what := plural.Count(whole(c.Entries), "change", "changes")
 	if c.Photos > 0 {
-		what += " and " + xwidget.CountOf(c.Photos, "photo", "photos")
+		what += " and " + plural.Count(c.Photos, "photo", "photos")
 	}
 	return "Saved " + what + " in " + filepath.Base(file) + "."
 }
@@ -227,13 +227,13 @@ func importSummary(done replication.Imported) string {
 	said := "This computer already has everything in the transfer file."
 	switch {
 	case done.New > 0 && done.NewPhotos > 0:
-		said = "Imported " + xwidget.CountOf(done.New, "change", "changes") + " and " + xwidget.CountOf(done.NewPhotos, "photo", "photos") + "."
+		said = "Imported " + plural.Count(done.New, "change", "changes") + " and " + plural.Count(done.NewPhotos, "photo", "photos") + "."
 	case done.New > 0:
-		said = "Imported " + xwidget.CountOf(done.New, "change", "changes") + "."
+		said = "Imported " + plural.Count(done.New, "change", "changes") + "."
 	case done.NewPhotos > 0:
-		said = "Imported " + xwidget.CountOf(done.NewPhotos, "photo", "photos") + "."
+		said = "Imported " + plural.Count(done.NewPhotos, "photo", "photos") + "."
 	case done.NewParts > 0:
-		said = "Imported details that were missing from " + xwidget.CountOf(done.NewParts, "change", "changes") + "."
+		said = "Imported details that were missing from " + plural.Count(done.NewParts, "change", "changes") + "."
 	}
 	if done.GaveWay {
 		said = "Some changes were missing, possibly because this computer’s data came from a backup or copy. " +

@@ -108,7 +108,7 @@ func (u *randomUser) endsDialog(o fyne.CanvasObject) bool {
 }
 
 func (u *randomUser) choosesFile() bool {
-	return strings.Contains(u.canvas.overlays.opener[u.canvas.Overlays().Top()], "ui.chooser.")
+	return strings.Contains(u.canvas.overlays.opener[u.canvas.Overlays().Top()], "ui.file_chooser.")
 }
 
 // leaveDialog usually completes the dialog in front. If that is refused, it gives up.

@@ -19,6 +19,7 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/test"
 
+	"settle.example/settle/app/demo"
 	"settle.example/settle/app/desktop"
 	"settle.example/settle/app/replication"
 	"settle.example/settle/app/setup"
@@ -129,7 +130,7 @@ func (u *randomUser) makeComputers() {
 			setup.Founding{System: "Surrey", Person: "Siân Rees", Org: "RA2", Roles: everyRole}, options))
 	}
 	u.folder = filepath.Join(u.t.TempDir(), "data")
-	switch own := setup.DemoFolder(dir, u.roles); {
+	switch own := demo.Folder(dir, u.roles); {
 	case u.roles == 0:
 	case u.demo && own != dir:
 		expect.NoError(u.t, os.Rename(own, u.folder))

@@ -101,7 +101,7 @@ func sourcePlace(file string, line int) string {
 
 // These match the lines that open a dialog, a sheet or a form, and those that ask a plain question.
 var (
-	opensDialog  = regexp.MustCompile(`\.(Dialog|Sheet|ShowIn)\(|\.([sS]how|ShowClosable|[aA]sk)\((\w+\.)*desk\b`)
+	opensDialog  = regexp.MustCompile(`\.(Dialog|Sheet|ShowIn)\(|\.([sS]how|ShowClosable|[aA]sk|AskSafetyQuestions|DraftThanks)\((\w+\.)*desk\b`)
 	asksQuestion = regexp.MustCompile(`(desk|shell|\b[sd])\.Ask\(`)
 )
 

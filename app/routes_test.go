@@ -8,8 +8,8 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/demo"
 	"settle.example/settle/app/look"
-	"settle.example/settle/app/setup"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
@@ -91,7 +91,7 @@ func TestEveryReleasedRouteOpensItsContent(t *testing.T) {
 			d := newDesktop(t)
 			first := d.emptyFolder()
 			d.putDemo()
-			d.dir = setup.DemoFolder(d.dir, role)
+			d.dir = demo.Folder(d.dir, role)
 			first.Open()
 			d.untilItSays("Directory")
 			ids := strings.NewReplacer()

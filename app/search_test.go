@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"settle.example/settle/app/setup"
+	"settle.example/settle/app/demo"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace/core"
@@ -91,7 +91,7 @@ func TestSearchFindsJobsInPeoplesOwnWords(t *testing.T) {
 			d := newDesktop(t)
 			first := d.emptyFolder()
 			d.putDemo()
-			d.dir = setup.DemoFolder(d.dir, role)
+			d.dir = demo.Folder(d.dir, role)
 			first.Open()
 			d.untilItSays("Directory")
 			d.shell.OpenPalette()

@@ -42,13 +42,19 @@ BenchmarkDesktop 1 50 plain-fps 46 photos-fps 39.5 loading-fps
 	expect.Equal(t, tablesFor(t, raw), want)
 }
 
-// The machine slows down between the two halves of the second pair.
+// The machine slows down between the two halves of the second pair. The package has moved since the last release.
 func TestReleasesAreComparedInPairs(t *testing.T) {
-	const raw = `BenchmarkLastRebuild-2 2 1000000000 ns/op
-BenchmarkRebuild-2 2 1300000000 ns/op
+	const raw = `pkg: before
 BenchmarkLastRebuild-2 2 1000000000 ns/op
+pkg: now
+BenchmarkRebuild-2 2 1300000000 ns/op
+pkg: before
+BenchmarkLastRebuild-2 2 1000000000 ns/op
+pkg: now
 BenchmarkRebuild-2 2 2600000000 ns/op
+pkg: before
 BenchmarkLastRebuild-2 2 2000000000 ns/op
+pkg: now
 BenchmarkRebuild-2 2 2600000000 ns/op
 `
 	expect.Contains(t, tablesFor(t, raw), "| 2.6 s, 1.3 times 0.11.0 **missed** | 1.2 times |")

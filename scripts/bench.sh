@@ -54,10 +54,11 @@ measure() {
 
 # beside FOLDER PATTERN [FLAG…] runs the last release's benchmarks and these in turn. This version's system is made last.
 # Work that takes a few milliseconds sets more turns, because a busy moment can change its time by half.
+# If the package had another folder in the last release, set was to that folder.
 beside() {
   local i
   for ((i = 0; i < ${turns:-runs}; i++)); do
-    SETTLE_BENCH_FOLDER='' SETTLE_BENCH_CHART='' label=Last measure "$last/$1" "${@:2}" -count 1
+    SETTLE_BENCH_FOLDER='' SETTLE_BENCH_CHART='' label=Last measure "$last/${was:-$1}" "${@:2}" -count 1
     rm -rf "${SETTLE_BENCH_FOLDER:-$work/none}" "${SETTLE_BENCH_CHART:-$work/none}"
     measure "$1" "${@:2}" -count 1
   done
@@ -74,14 +75,14 @@ turns=$((3 * runs)) beside marketplace/sqlite 'BenchmarkAct$'
 beside marketplace/sqlite 'Benchmark(Import|Match|Rebuild)$'
 measure marketplace/sqlite 'BenchmarkReplies$' -benchtime 1x
 measure marketplace/sqlite 'BenchmarkLetterSpace$' -count 1 -benchtime 1x
-measure app/internal/records 'BenchmarkImportStays$' -benchtime 1x
-measure app/internal/records 'BenchmarkImportRooms/new$' -benchtime 1x
-measure marketplace/intake/internal/shadowlist 'BenchmarkRead$' -benchtime 1x
+measure marketplace/imports/export 'BenchmarkImportStays$' -benchtime 1x
+measure marketplace/imports/export 'BenchmarkImportRooms/new$' -benchtime 1x
+measure marketplace/imports/intake 'BenchmarkRead$' -benchtime 1x
 beside app/settlectl 'BenchmarkDemo$' -benchtime 1x
 OLD_SETTLECTL=$work/last-settlectl measure bench/growth 'BenchmarkGrowth$' -count 1 -benchtime 7x
-measure marketplace/match 'BenchmarkSmallCohorts$' -count 1 -benchtime 400x
-beside marketplace/cohort 'BenchmarkPropose$'
-measure marketplace/assign 'BenchmarkAssign$' -count 1 -benchtime 1s
+measure marketplace/volunteers/match 'BenchmarkSmallCohorts$' -count 1 -benchtime 400x
+was=marketplace/cohort beside marketplace/bookings/cohort 'BenchmarkPropose$'
+measure internal/assign 'BenchmarkAssign$' -count 1 -benchtime 1s
 measure bench/home 'BenchmarkFrame$' -count 1 -benchtime 400x
 measure bench/home 'Benchmark(Home|Notes)$' -count 1 -benchtime 9x
 beside bench/home 'BenchmarkHome$/^(new|begun)-' -benchtime 9x
@@ -92,7 +93,7 @@ SETTLE_BENCH_MEMBERS=$work/members measure bench/members 'Members/import' -count
 SETTLE_BENCH_MEMBERS=$work/members measure bench/node 'BenchmarkNode$' -count 1 -benchtime 1x
 beside app/replication 'Benchmark(Share|Act)$'
 SETTLE_ENTRIES=50000 SETTLE_SECONDS=15 measure app/replication 'Benchmark(CatchUpLong|FiftyStores)$' -count 1 -benchtime 1x
-measure app/internal/folder 'BenchmarkFolder$' -count 1 -benchtime 1x
+measure app/replication/folder 'BenchmarkFolder$' -count 1 -benchtime 1x
 # The page is complete without these two, so their subshells discard a failure.
 (measure bench/peers NATS)
 (measure bench/peers Rqlite -count 1)

@@ -4,7 +4,7 @@
 #
 # A line reads: BenchmarkName-2   1234   5678 ns/op   90 B/op   12 allocs/op
 #
-# A figure of Name that follows one of LastName also gives "UNIT:last", their ratio.
+# A figure of Name that follows one of LastName also gives "UNIT:last", their ratio, even if its package has moved.
 # Dividing the two medians instead misleads if the machine changes speed.
 
 function keep(unit, figure,    key) {
@@ -26,10 +26,10 @@ function keep(unit, figure,    key) {
 /^[ \t]*[0-9]+[ \t]+-?[0-9][0-9.e+]* / {
 	for (i = 2; i < NF; i += 2) {
 		keep($(i + 1), $i)
-		earlier = pkg "\tLast" name "\t" $(i + 1)
+		earlier = "Last" name "\t" $(i + 1)
 		if (unpaired[earlier] > 0) keep($(i + 1) ":last", $i / unpaired[earlier])
 		unpaired[earlier] = 0
-		unpaired[pkg "\t" name "\t" $(i + 1)] = $i + 0
+		unpaired[name "\t" $(i + 1)] = $i + 0
 	}
 }
 

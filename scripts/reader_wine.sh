@@ -10,7 +10,7 @@ cd "$(dirname "$0")/.."
 
 [ "$(id -u)" = 0 ] || fail 'this needs root'
 root=$PWD/.bin/wine10
-uia=./app/internal/access/uia
+uia=./app/desktop/access/uia
 
 # Wine 10.0's RpcServerUnregisterIf sees that a call is running, then makes an event and waits for the call to set it.
 # If the call ends in between, it waits for ever, and so does the client. UI Automation passes through there whenever

@@ -118,7 +118,7 @@ case $1 in
     # shellcheck disable=SC2086 # one word for each package
     race -run '^TestRace' $named
     race $(packages_with '^[[:space:]]*go |sync\.(WaitGroup|(RW)?Mutex)|AfterFunc\(' '*.go' |
-      grep -vxF "$named" | grep -vE '/demo$|/ui/')
+      grep -vxF "$named" | grep -vE '/demo$|/screen/|/ui/')
     ;;
   *) go_test -tags trials "$@" ;;
 esac

@@ -8,7 +8,7 @@ cd "$(dirname "$0")/.."
 . scripts/wine_prefix.sh
 
 [ $# -gt 0 ] || set -- marketplace/sqlite marketplace/sqlite/db sync/oplog sync/identity sync/replica sync/gossip app/replication \
-  app/internal/autostart app/internal/handover
+  app/desktop
 work=$(mktemp -d "${TMPDIR:-/tmp}/settle-wine.XXXXXX")
 new_prefix "$work"
 trap 'wineserver --kill || true; rm -rf "$work"' EXIT

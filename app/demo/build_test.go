@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"settle.example/settle/app/demo"
 	"settle.example/settle/app/setup"
 	"settle.example/settle/assets"
 	"settle.example/settle/marketplace/core"
@@ -22,7 +23,7 @@ func build(t *testing.T, dir string, now time.Time) error {
 		t.Fatal(err)
 	}
 	last := 0
-	err = setup.Demo(context.Background(), dir, ref, now, func(done, total int) {
+	err = demo.Build(context.Background(), dir, ref, now, func(done, total int) {
 		if done <= last || done > total {
 			t.Errorf("progress goes from %d to %d of %d", last, done, total)
 		}
@@ -52,7 +53,7 @@ func TestDemoThatIsStoppedLeavesNothing(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	err = setup.Demo(ctx, dir, ref, demoNow, func(int, int) { cancel() })
+	err = demo.Build(ctx, dir, ref, demoNow, func(int, int) { cancel() })
 	if err == nil {
 		t.Fatal("it went on")
 	}

@@ -36,7 +36,11 @@ const firstDay = -365
 // demoCap is the cap of the demo's first months in per cent; the usual one follows.
 const demoCap = 92
 
-// Build creates the demo in dir and closes it. When it fails it leaves nothing behind.
+// Build creates a practice system in dir with a year of invented history, and closes it. All of it comes from commands
+// on several stores. progress may be nil. The content is the same for the same day; ids and keys are not.
+// It opens as its founder, who has every role. [Folder] gives the folders of people who have one each.
+//
+// It fails with Refused where the folder has a system already. When it fails it leaves nothing behind.
 func Build(ctx context.Context, dir string, ref *assets.Reference, now time.Time, progress func(done, total int)) (err error) {
 	if progress == nil {
 		progress = func(int, int) {}

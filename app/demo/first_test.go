@@ -7,7 +7,7 @@ import (
 	"testing"
 	"time"
 
-	"settle.example/settle/app/setup"
+	"settle.example/settle/app/demo"
 	"settle.example/settle/assets"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/bookings"
@@ -44,7 +44,7 @@ func TestWhatEachRoleTriesFirstWorksToTheEnd(t *testing.T) {
 		t.Run(c.name, func(t *testing.T) {
 			dir := t.TempDir()
 			expect.NoError(t, os.CopyFS(dir, os.DirFS(built)))
-			c.try(t, open(t, setup.DemoFolder(dir, c.role), demoNow))
+			c.try(t, open(t, demo.Folder(dir, c.role), demoNow))
 		})
 	}
 }
@@ -150,7 +150,7 @@ func extend(guest string) func(*testing.T, *sqlite.Store) {
 		expect.NoError(t, err)
 		_, err = s.Do(ctx, bookings.AnswerChange{Booking: id, Agree: true})
 		expect.NoError(t, err)
-		expect.NoError(t, setup.ShareDemo(ctx, s, sqlite.Options{Now: func() time.Time { return demoNow }}))
+		expect.NoError(t, demo.Share(ctx, s, sqlite.Options{Now: func() time.Time { return demoNow }}))
 
 		stay, err := s.BookingDetail(ctx, id)
 		expect.NoError(t, err)
@@ -182,8 +182,8 @@ func openBoardPaper(t *testing.T, s *sqlite.Store) {
 }
 
 func calendarsAreHere(t *testing.T, s *sqlite.Store) {
-	lead := open(t, setup.DemoFolder(s.Dir(), core.RoleLead), demoNow).Device()
-	host := open(t, setup.DemoFolder(s.Dir(), core.RoleHost), demoNow).Device()
+	lead := open(t, demo.Folder(s.Dir(), core.RoleLead), demoNow).Device()
+	host := open(t, demo.Folder(s.Dir(), core.RoleHost), demoNow).Device()
 	rooms, err := s.Rooms(t.Context(), rooms.RoomFilter{Limit: 500})
 	expect.NoError(t, err)
 	for _, r := range rooms {

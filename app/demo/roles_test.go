@@ -7,7 +7,7 @@ import (
 	"testing"
 	"time"
 
-	"settle.example/settle/app/setup"
+	"settle.example/settle/app/demo"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/core"
@@ -23,7 +23,7 @@ func rolesShare(t *testing.T, dir string) {
 	for _, role := range []core.Roles{
 		core.RoleHost, core.RoleVolunteer, core.RoleLead, core.RoleCoordinator,
 	} {
-		stores[role] = open(t, setup.DemoFolder(dir, role), demoNow)
+		stores[role] = open(t, demo.Folder(dir, role), demoNow)
 		me, err := stores[role].Me(ctx)
 		expect.NoError(t, err)
 		expect.Equal(t, me.Roles, role)
@@ -41,7 +41,7 @@ func rolesShare(t *testing.T, dir string) {
 	_, err = host.Do(ctx, bookings.AcceptBooking{Booking: asked[0].Booking})
 	expect.NoError(t, err)
 	for _, store := range []*sqlite.Store{host, lead} {
-		expect.NoError(t, setup.ShareDemo(ctx, store, sqlite.Options{Now: func() time.Time { return demoNow }}))
+		expect.NoError(t, demo.Share(ctx, store, sqlite.Options{Now: func() time.Time { return demoNow }}))
 	}
 	_, err = lead.Do(ctx, bookings.ConfirmBooking{Booking: asked[0].Booking})
 	expect.NoError(t, err)

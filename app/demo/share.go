@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"path/filepath"
 
+	"settle.example/settle/app/setup"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite"
 )
@@ -14,30 +15,27 @@ import (
 // earlier versions do not have it.
 const answeredSetting = "demo.answered"
 
-// opener opens a data folder.
-type opener = func(dir string) (*sqlite.Store, error)
-
 // Share exchanges changes between one of the demo's computers and its founder, who passes them on to the others.
-// It does nothing for any other store.
-func Share(ctx context.Context, store *sqlite.Store, open opener) (err error) {
+// The computers that manage a calendar answer at once. It does nothing for any other store.
+func Share(ctx context.Context, store *sqlite.Store, o sqlite.Options) (err error) {
 	here := &player{store: store}
 	s := &stage{ctx: ctx, founder: here}
 	if !IsRole(store.Dir()) {
-		return s.askCalendars(here, open)
+		return s.askCalendars(here, o)
 	}
-	founder, err := open(filepath.Dir(filepath.Clean(store.Dir())))
+	founder, err := setup.Open(ctx, filepath.Dir(filepath.Clean(store.Dir())), o)
 	if err != nil {
 		return err
 	}
 	defer func() { err = errors.Join(err, founder.Close()) }()
 	s.founder = &player{store: founder}
 	// The second round carries what each wrote in reply.
-	return errors.Join(s.syncStores(here), s.askCalendars(here, open), s.syncStores(here))
+	return errors.Join(s.syncStores(here), s.askCalendars(here, o), s.syncStores(here))
 }
 
 // askCalendars lets the lead's and the host's computers answer for their rooms, as they would if they were turned on.
 // It only opens them when there is something new.
-func (s *stage) askCalendars(here *player, open opener) error {
+func (s *stage) askCalendars(here *player, o sqlite.Options) error {
 	answered, err := s.founder.store.Setting(s.ctx, answeredSetting)
 	if err != nil || answered == "" {
 		return err
@@ -51,7 +49,7 @@ func (s *stage) askCalendars(here *player, open opener) error {
 		if dir == filepath.Clean(here.store.Dir()) || !sqlite.Exists(dir) {
 			continue
 		}
-		keeper, err := open(dir)
+		keeper, err := setup.Open(s.ctx, dir, o)
 		if err != nil {
 			return err
 		}

@@ -66,7 +66,7 @@ func TestARecoveredPanicIsLoggedWithItsStackAndWithoutPeople(t *testing.T) {
 	var console strings.Builder
 	log := slog.New(&logHandler{file: &logFile{dir: dir}, console: &console})
 	log.Error("recovered", slog.Any("error", &fault.Panic{Value: "no bed for nwosu", Stack: string(debug.Stack())}))
-	expect.Contains(t, exported(t, dir), "logfile."+t.Name()+"\n    logfile_test.go:")
+	expect.Contains(t, exported(t, dir), "desktop."+t.Name()+"\n    logfile_test.go:")
 	expect.Lacks(t, exported(t, dir), "nwosu")
 	expect.Contains(t, console.String(), "\npanic: ") // scripts/xvfb.sh fails on this
 }
@@ -91,7 +91,7 @@ func TestACrashIsInTheLogAfterTheNextStart(t *testing.T) {
 	got := exported(t, dir)
 	expect.Equal(t, strings.Count(got, "CRASH"), 1)
 	expect.Contains(t, got, "panic: no bed for …")
-	expect.Contains(t, got, "logfile."+t.Name()+"\n")
-	expect.Contains(t, got, "    logfile_test.go:")
+	expect.Contains(t, got, "desktop."+t.Name()+"\n")
+	expect.Contains(t, got, "    logfile_crash_test.go:")
 	expect.Lacks(t, got, "Nwosu")
 }

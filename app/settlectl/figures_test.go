@@ -20,9 +20,9 @@ import (
 
 	"github.com/xuri/excelize/v2"
 
+	"settle.example/settle/app/demo"
 	"settle.example/settle/app/replication"
 	"settle.example/settle/app/settlectl/cli"
-	"settle.example/settle/app/setup"
 	"settle.example/settle/assets"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/bookings"
@@ -38,7 +38,7 @@ func must[T any](v T, err error) T {
 	return v
 }
 
-// demoYear is the demo with its nights as recount_test.go counts them.
+// demoYear is the demo with its nights as figures_recount_test.go counts them.
 type demoYear struct {
 	store  *sqlite.Store
 	today  core.Date
@@ -51,7 +51,7 @@ type demoYear struct {
 func TestEveryFigureOfTheDemoAgreesWithARecount(t *testing.T) {
 	t.Setenv("SETTLE_KEYRING", "off")
 	ctx, dir, now := t.Context(), t.TempDir(), scriptNow().AddDate(0, 0, -3)
-	if err := setup.Demo(ctx, dir, must(assets.Builtin()), now, nil); err != nil {
+	if err := demo.Build(ctx, dir, must(assets.Builtin()), now, nil); err != nil {
 		t.Fatal(err)
 	}
 	s := must(sqlite.Open(ctx, dir, sqlite.Options{Now: func() time.Time { return now }}))

@@ -84,9 +84,9 @@ func TestACodeFitsAQRCodeOfModerateDensity(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	node := oplog.DeviceID{1}
+	node, until := oplog.DeviceID{1}, time.Date(2026, time.November, 24, 9, 0, 0, 0, time.UTC)
 	code, err := identity.Invitation{
-		System: oplog.Hash{1}, Subject: oplog.ID{1}, Inviter: device.ID(), Seq: 1 << 20, OneUse: identity.NewOneUseKey(), Until: scriptNow(),
+		System: oplog.Hash{1}, Subject: oplog.ID{1}, Inviter: device.ID(), Seq: 1 << 20, OneUse: identity.NewOneUseKey(), Until: until,
 		Addresses: []identity.Address{{HostPort: "settle-node.trust.invented.example:7946", Device: node}},
 	}.Code()
 	if err != nil {

@@ -2,6 +2,7 @@ package main
 
 import (
 	"os"
+	"strings"
 	"testing"
 
 	"golang.org/x/text/encoding"
@@ -58,8 +59,10 @@ func TestWhatWasLockedWithAFilesBytesStillOpens(t *testing.T) {
 	ref, err := assets.Builtin()
 	expect.NoError(t, err)
 	eachSavedPassphrase(t, func(t *testing.T, file string) {
-		founding := setup.Founding{System: "Trial", Org: "RA2", Person: "Ada Price", Recovery: "key.txt", Passphrase: cli.FirstLine(file)}
-		s, err := setup.Found(t.Context(), "data", ref, founding, sqlite.Options{Passphrase: cli.FirstLine(file)})
+		firstLine, _, _ := strings.Cut(file, "\n")
+		firstLine = strings.TrimSuffix(firstLine, "\r")
+		founding := setup.Founding{System: "Trial", Org: "RA2", Person: "Ada Price", Recovery: "key.txt", Passphrase: firstLine}
+		s, err := setup.Found(t.Context(), "data", ref, founding, sqlite.Options{Passphrase: firstLine})
 		expect.NoError(t, err)
 		expect.NoError(t, s.Close())
 		t.Setenv(cli.PassphraseFile, "words.txt")

@@ -12,6 +12,7 @@ import (
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/imports/intake"
+	"settle.example/settle/marketplace/rentcap"
 	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite"
 )
@@ -148,7 +149,7 @@ func TestWhichOrganisationsANewSystemRecords(t *testing.T) {
 }
 
 func TestASurreySystemKeepsItsAreasUntilTheCoordinatorActs(t *testing.T) {
-	first := setup.FirstCap(england(t), setUpDay)
+	first := rentcap.FirstCap(england(t), setUpDay)
 	first.Areas = slices.DeleteFunc(first.Areas, func(a core.CapArea) bool { return a.Area != "Outer South West London" })
 	s, err := sqlite.Found(t.Context(), t.TempDir(), sqlite.Founding{
 		System: "Surrey", Person: "Ada Price", Org: "RA2", Rehearsal: true, Orgs: setup.Organisations(england(t)), Cap: first,

@@ -13,7 +13,6 @@ import (
 	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/region"
 	"settle.example/settle/marketplace/rentcap"
-	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite"
 )
@@ -52,7 +51,7 @@ func Found(ctx context.Context, dir string, ref *assets.Reference, f Founding, o
 	}
 	s, err := sqlite.Found(ctx, dir, sqlite.Founding{
 		System: f.System, Person: f.Person, Org: own.Record.Code, Roles: f.Roles, Rehearsal: f.Rehearsal,
-		Orgs: orgs, Cap: FirstCap(ref, core.DateOf(now())),
+		Orgs: orgs, Cap: rentcap.FirstCap(ref, core.DateOf(now())),
 		Recovery: f.Recovery, Passphrase: f.Passphrase,
 	}, o)
 	if err != nil {
@@ -116,9 +115,4 @@ func (f Founding) organisations(ref *assets.Reference, own members.RecordOrganis
 // Organisations returns the organisations that a new system in Surrey records, such as the demo.
 func Organisations(ref *assets.Reference) []members.RecordOrganisation {
 	return region.Records(ref.SystemOf(assets.SurreyBoard)...)
-}
-
-// FirstCap returns the cap policy that a system begins with, from the averages in force on a day.
-func FirstCap(ref *assets.Reference, on core.Date) rooms.SetCap {
-	return rentcap.FirstCap(ref, on)
 }

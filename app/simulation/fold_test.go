@@ -214,7 +214,7 @@ func (m *memo) Founds(e *core.Entry) bool {
 
 var founder = core.DeviceID(replicatest.ID("the founder's"))
 
-// ProofHolds implements marketplace.Verifier.
+// ProofHolds implements core.Verifier.
 func (m *memo) ProofHolds(e *core.Entry, j *core.MemberJoined, key [32]byte) bool {
 	if len(j.Signature) != len(oplog.Signature{}) {
 		return false

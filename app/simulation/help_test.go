@@ -117,7 +117,7 @@ func (w *world) takeTurns(m *machine) {
 			if len(drafts) == 0 || m.refused(drafts) != "" || len(m.write(drafts...)) == 0 {
 				break
 			}
-			if m.runDuties(); round == 2*match.MaxCallList {
+			if m.runDuties(); round == 2*core.MaxCallList {
 				w.fail("%s machine never stops writing %s", m.name, drafts[0].Fact.Kind())
 			}
 		}

@@ -16,6 +16,7 @@ import (
 	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/sync/gossip"
+	"settle.example/settle/sync/oplog"
 )
 
 func today() core.Date { return core.DateOf(time.Now()) }
@@ -164,7 +165,7 @@ func (h *story) catchUp() {
 
 // missesParts reports whether the node has details for which a computer is waiting.
 func (h *story) missesParts(c *station) bool {
-	return slices.ContainsFunc(must(h.store(c).Owed(h.Context(), 1000))(h), func(at sqlite.Place) bool {
+	return slices.ContainsFunc(must(h.store(c).Owed(h.Context(), 1000))(h), func(at oplog.Place) bool {
 		_, there, err := h.store(h.node).Part(h.Context(), at)
 		h.ok(err)
 		return there

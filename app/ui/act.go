@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/bookings/probable"
 	"settle.example/settle/marketplace/caution"
 	"settle.example/settle/marketplace/command"
@@ -109,7 +109,7 @@ func withBroken(said string, broke []command.BrokenPlan) string {
 	}
 	said += broke[0].Sentence
 	if more := len(broke) - 1; more > 0 {
-		said += fmt.Sprintf(" This also affects %s.", xwidget.CountOf(more, "other arrangement", "other arrangements"))
+		said += fmt.Sprintf(" This also affects %s.", plural.Count(more, "other arrangement", "other arrangements"))
 	}
 	return said
 }

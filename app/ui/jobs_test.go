@@ -32,7 +32,7 @@ func TestEveryJobIsComplete(t *testing.T) {
 
 func TestEveryLabelThatAJobQuotesExists(t *testing.T) {
 	var source strings.Builder
-	for _, folder := range []string{"../..", "../../../internal/feature"} {
+	for _, folder := range []string{"../../app", "../../marketplace/arrivals/catchup"} {
 		files := os.DirFS(folder)
 		expect.NoError(t, fs.WalkDir(files, ".", func(path string, _ fs.DirEntry, err error) error {
 			if err != nil || !strings.HasSuffix(path, ".go") || strings.HasSuffix(path, "_test.go") {
@@ -43,7 +43,11 @@ func TestEveryLabelThatAJobQuotesExists(t *testing.T) {
 			return err
 		}))
 	}
-	for _, quoted := range regexp.MustCompile(`“(.*?)”`).FindAllStringSubmatch(withoutComments(jobsFile), -1) {
+	labels := regexp.MustCompile(`“(.*?)”`).FindAllStringSubmatch(withoutComments(jobsFile), -1)
+	if len(labels) == 0 {
+		t.Fatal("found no labels in the jobs")
+	}
+	for _, quoted := range labels {
 		if !strings.Contains(source.String(), `"`+quoted[1]+`"`) {
 			t.Errorf("nothing in the window is labelled %s", quoted[0])
 		}

@@ -8,6 +8,7 @@ import (
 
 	"settle.example/settle/app/desktop/fault"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/core"
 )
 
@@ -158,7 +159,7 @@ func (s *Shell) dropKept(because string) {
 		s.kept.remove(page)
 	}
 	if lost > 0 {
-		message := "Your unsaved work on " + xwidget.CountOf(lost, "other page", "other pages") + " has been discarded, because " + because + "."
+		message := "Your unsaved work on " + plural.Count(lost, "other page", "other pages") + " has been discarded, because " + because + "."
 		s.over.toasts.Add(xwidget.Toast{Kind: xwidget.BannerWarning, Message: message, Stays: true})
 	}
 }

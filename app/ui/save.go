@@ -42,9 +42,9 @@ func (s *Shell) RecordExport(ctx context.Context, x accesslog.Export) error {
 	return x.Record(ctx, s.o.Store)
 }
 
-// WriteExport is [WriteWhole] for personal details. The file is kept only once the access log has recorded it.
+// WriteExport is [savefile.Write] for personal details. The file is kept only once the access log has recorded it.
 func WriteExport(ctx context.Context, desk Desk, x accesslog.Export, path, what string, write func(io.Writer) error) error {
-	return WriteWhole(ctx, path, what, func(w io.Writer) error {
+	return savefile.Write(ctx, path, what, func(w io.Writer) error {
 		if err := write(w); err != nil {
 			return err
 		}
@@ -68,10 +68,4 @@ func OpenSaved(desk Desk, path string) {
 		desk.Fail(core.Errorf(core.Unavailable, "This computer does not have a program that can open the "+
 			"file. You can find it at %s.", path))
 	}
-}
-
-// WriteWhole writes a file atomically, through a temporary file and a rename. what names the file in errors, such as
-// "The report". Do not call it on the UI goroutine.
-func WriteWhole(ctx context.Context, path, what string, write func(io.Writer) error) error {
-	return savefile.Write(ctx, path, what, write)
 }

@@ -8,7 +8,7 @@ import (
 	"path/filepath"
 	"testing"
 
-	"settle.example/settle/app/ui"
+	"settle.example/settle/app/savefile"
 	"settle.example/settle/marketplace/core"
 )
 
@@ -29,7 +29,7 @@ func TestWhatWasThereStaysUnlessTheNewFileIsWhole(t *testing.T) {
 			if err := os.WriteFile(path, []byte("old"), 0o600); err != nil {
 				t.Fatal(err)
 			}
-			err := ui.WriteWhole(c.ctx, path, "The report", func(w io.Writer) error {
+			err := savefile.Write(c.ctx, path, "The report", func(w io.Writer) error {
 				_, werr := io.WriteString(w, "new")
 				return errors.Join(werr, c.fail)
 			})

@@ -6,6 +6,7 @@ import (
 
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/computer"
 	"settle.example/settle/marketplace/core"
 )
@@ -63,15 +64,15 @@ func (s Sharing) Line(now time.Time) (mark look.Icon, sentence string, urgent bo
 	case s.Linked == 0:
 		return look.IconOffline, "Working offline. Changes saved. Last shared " + Ago(now, s.At) + ".", false
 	case s.Coming > 0:
-		return look.IconRefresh, "Your work is saved. Receiving " + xwidget.CountOf(s.Coming, "change", "changes") + ".", false
+		return look.IconRefresh, "Your work is saved. Receiving " + plural.Count(s.Coming, "change", "changes") + ".", false
 	case s.Waits+s.Photos > 0:
 		return look.IconRefresh, "Sharing now. " + computer.OnlyHere(s.Waits, s.Photos) + ".", false
 	case s.ForNode > 0:
 		return look.IconRefresh, "Sharing now. " + computer.PhotosOnTheirWay(s.ForNode) + ".", false
 	case s.With == 0:
-		return look.IconRefresh, "Your work is saved. Checking " + xwidget.CountOf(s.Linked, "computer", "computers") + " for changes.", false
+		return look.IconRefresh, "Your work is saved. Checking " + plural.Count(s.Linked, "computer", "computers") + " for changes.", false
 	}
-	return look.IconSynced, "Saved and shared with " + xwidget.CountOf(s.With, "computer", "computers") + " " + Ago(now, s.At) + ".", false
+	return look.IconSynced, "Saved and shared with " + plural.Count(s.With, "computer", "computers") + " " + Ago(now, s.At) + ".", false
 }
 
 // WithDelay completes a message about a change that somebody else needs to get.
@@ -93,11 +94,11 @@ func Ago(now, at time.Time) string {
 	case ago < time.Minute:
 		return "just now"
 	case ago < time.Hour:
-		return fmt.Sprint(xwidget.CountOf(int(ago/time.Minute), "minute", "minutes"), " ago")
+		return fmt.Sprint(plural.Count(int(ago/time.Minute), "minute", "minutes"), " ago")
 	case ago < 48*time.Hour:
-		return fmt.Sprint(xwidget.CountOf(int(ago/time.Hour), "hour", "hours"), " ago")
+		return fmt.Sprint(plural.Count(int(ago/time.Hour), "hour", "hours"), " ago")
 	case ago < 14*24*time.Hour:
-		return fmt.Sprint(xwidget.CountOf(int(ago/(24*time.Hour)), "day", "days"), " ago")
+		return fmt.Sprint(plural.Count(int(ago/(24*time.Hour)), "day", "days"), " ago")
 	}
 	return "on " + core.DateOf(at).Long()
 }

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/bookings/probable"
@@ -97,7 +98,7 @@ func openRequest(desk Desk, title string, c bookings.RequestBooking) {
 	field, read := NightsField(desk, c.Dates)
 	ActForm{
 		Title: title, Verb: "Send request", Toast: "Your request has been saved and is waiting for the host’s reply.",
-		Body: "This request is for the " + xwidget.CountOf(len(c.Arrivals), "guest", "guests") + " who are currently " +
+		Body: "This request is for the " + plural.Count(len(c.Arrivals), "guest", "guests") + " who are currently " +
 			"sharing a room.",
 		Fields: []*xwidget.Field{field},
 		Command: func() command.Command {

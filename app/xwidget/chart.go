@@ -7,6 +7,7 @@ import (
 	"fyne.io/fyne/v2/canvas"
 
 	"settle.example/settle/app/look"
+	"settle.example/settle/internal/plural"
 )
 
 // Series is one row of figures of a chart.
@@ -67,7 +68,7 @@ func (s scale) ticks() []float64 {
 // figure formats a number with at most two decimals.
 func figure(v float64) string {
 	if v == math.Trunc(v) && math.Abs(v) < 1e15 {
-		return FormatCount(int(v))
+		return plural.Number(int(v))
 	}
 	return strconv.FormatFloat(math.Round(v*100)/100, 'f', -1, 64)
 }

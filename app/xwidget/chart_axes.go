@@ -7,6 +7,7 @@ import (
 
 	"settle.example/settle/app/desktop/fault"
 	"settle.example/settle/app/look"
+	"settle.example/settle/internal/plural"
 )
 
 // plot is a chart's frame: labels, axis, legend, and one highlighted category that the pointer or the arrow keys move.
@@ -112,7 +113,7 @@ func (p *plot) pendingTop(i int) float64 {
 // AccessibilityLabel describes the highlighted category.
 func (p *plot) AccessibilityLabel() string {
 	if p.at < 0 || p.at >= len(p.Labels) {
-		return "Chart of " + CountOf(len(p.Labels), "value", "values")
+		return "Chart of " + plural.Count(len(p.Labels), "value", "values")
 	}
 	return p.tip(p.at)
 }

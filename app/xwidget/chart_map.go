@@ -9,6 +9,7 @@ import (
 	"settle.example/settle/app/desktop/fault"
 	"settle.example/settle/app/look"
 	"settle.example/settle/internal/measure"
+	"settle.example/settle/internal/plural"
 )
 
 // MapPoint is a named position, in kilometres from the centre of an [AreaMap].
@@ -192,7 +193,7 @@ func (m *AreaMap) TypedRune(r rune) {
 // AccessibilityLabel describes the map and its current pin.
 func (m *AreaMap) AccessibilityLabel() string {
 	said := "Map of the area within " + measure.Miles(mapRadiusKM(m.level())) + " of " + m.centre + ", " +
-		CountOf(len(m.pins), "marker", "markers")
+		plural.Count(len(m.pins), "marker", "markers")
 	if m.current >= 0 {
 		said += ". " + m.pins[m.current].Label
 	}

@@ -8,6 +8,7 @@ import (
 
 	"settle.example/settle/app/look"
 	"settle.example/settle/internal/measure"
+	"settle.example/settle/internal/plural"
 )
 
 const mapLabelHeight float32 = 16
@@ -96,7 +97,7 @@ func (r *areaMapRenderer) drawPin(view mapView, i int) {
 	}
 	fill, ink := m.pinColours(i)
 	r.disc(at, radius, m.themeColour(fill), m.themeColour(edge), 1)
-	if count := FormatCount(pin.Count); radius == mapPinRadius && pin.Count > 1 && pin.Count < 100 {
+	if count := plural.Number(pin.Count); radius == mapPinRadius && pin.Count > 1 && pin.Count < 100 {
 		r.text(count, cellTagFont, m.themeColour(ink), at.X-cellTagFont.advance(count)/2, at.Y-radius+1, 2*radius)
 	}
 	r.taken = append(r.taken, mapBox{at.X - radius, at.Y - radius, 2 * radius, 2 * radius})

@@ -75,6 +75,7 @@ func TestADoubleClickLeavesTheFocusWhereOneClickPutsIt(t *testing.T) {
 
 func TestEveryTappedMethodIgnoresASecondClick(t *testing.T) {
 	method, source := regexp.MustCompile(`(?ms)^func \(\w+ \*(\w+)\) Tapped\([^\n]*\{\n.*?^\}`), os.DirFS("..")
+	checked := 0
 	err := fs.WalkDir(source, ".", func(path string, _ fs.DirEntry, err error) error {
 		if err != nil || !strings.HasSuffix(path, ".go") || strings.HasSuffix(path, "_test.go") {
 			return err
@@ -84,6 +85,7 @@ func TestEveryTappedMethodIgnoresASecondClick(t *testing.T) {
 			return err
 		}
 		for _, found := range method.FindAllStringSubmatch(string(text), -1) {
+			checked++
 			if found[1] != "headerGuard" && !strings.Contains(found[0], "SecondClick(ev)") { // which only passes clicks on
 				t.Errorf("%s: %s.Tapped must start with SecondClick", path, found[1])
 			}
@@ -92,5 +94,8 @@ func TestEveryTappedMethodIgnoresASecondClick(t *testing.T) {
 	})
 	if err != nil {
 		t.Fatal(err)
+	}
+	if checked == 0 {
+		t.Error("found no Tapped methods")
 	}
 }

@@ -122,9 +122,6 @@ func (f *DateRangeField) changed() {
 func (f *DateRangeField) showNights() {
 	from, to, err := f.Value()
 	f.nights.Hidden = err != nil || from.IsZero()
-	f.nights.Content = CountOf(Nights(from, to), "night", "nights")
+	f.nights.Content = plural.Count(Nights(from, to), "night", "nights")
 	f.Refresh()
 }
-
-// CountOf writes a count with its noun: 1 night, 21 nights.
-func CountOf(n int, one, many string) string { return plural.Count(n, one, many) }

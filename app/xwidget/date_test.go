@@ -11,6 +11,7 @@ import (
 	"pgregory.net/rapid"
 
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/plural"
 )
 
 func TestADateIsReadAsPeopleWriteIt(t *testing.T) {
@@ -116,7 +117,7 @@ func TestDayWords(t *testing.T) {
 	for got, want := range map[string]string{
 		xwidget.FormatDay(d): "7 December 2026", xwidget.FormatDayLong(d): "Monday 7 December 2026",
 		xwidget.FormatDay(time.Time{}) + xwidget.FormatDayLong(time.Time{}): "",
-		xwidget.CountOf(1, "night", "nights"):                               "1 night", xwidget.CountOf(1200, "night", "nights"): "1,200 nights",
+		plural.Count(1, "night", "nights"):                                  "1 night", plural.Count(1200, "night", "nights"): "1,200 nights",
 	} {
 		if got != want {
 			t.Errorf("got %q, want %q", got, want)

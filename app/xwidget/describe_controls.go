@@ -11,6 +11,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"settle.example/settle/app/desktop/access"
+	"settle.example/settle/internal/plural"
 )
 
 // focusable starts the node for a control.
@@ -152,7 +153,7 @@ func (r *rowBase) shownIndex() int { return r.index }
 // list describes the rows in view, and the current one.
 func (d *describer) list(n *access.Node, l *listView, in surroundings) {
 	count, height := l.length(), l.MinSize().Height
-	n.Role, n.Name, n.News, d.skip = access.List, "", CountOf(count, "row", "rows"), l.full.layer
+	n.Role, n.Name, n.News, d.skip = access.List, "", plural.Count(count, "row", "rows"), l.full.layer
 	if count == 0 {
 		n.Name = "Empty list"
 	}
@@ -196,7 +197,7 @@ func (d *describer) list(n *access.Node, l *listView, in surroundings) {
 		d.place(item, in, fyne.NewPos(0, float32(i)*height-l.GetScrollOffset()), fyne.NewSize(l.Size().Width, height))
 	}
 	if n.Name == "" && n.Is(access.Focused) && !d.allRows { // its rows were replaced, so none has the focus
-		n.Name, n.Hint = "List with "+CountOf(count, "row", "rows"), "Use the up and down arrow keys"
+		n.Name, n.Hint = "List with "+plural.Count(count, "row", "rows"), "Use the up and down arrow keys"
 	}
 	if d.allRows && len(n.Children) < count {
 		n.Name = fmt.Sprintf("%d of this list’s %d rows follow. Close this panel to read the others.", len(n.Children), count)

@@ -11,6 +11,7 @@ import (
 	"settle.example/settle/app/desktop/access"
 	"settle.example/settle/app/desktop/fault"
 	"settle.example/settle/app/look"
+	"settle.example/settle/internal/plural"
 )
 
 // ReadPage lists the text of a page in a sheet, or that of the dialog over it. Confidential text cannot be copied.
@@ -185,7 +186,7 @@ func (p *pageText) copy(lines []pageLine) {
 	if p.confidential { // the status is hidden
 		p.news = "Copied " + strings.Join(all, ", ")
 	}
-	p.status.SetContent(CountOf(len(lines), "line", "lines") + " copied")
+	p.status.SetContent(plural.Count(len(lines), "line", "lines") + " copied")
 }
 
 // FocusGained marks the current line.

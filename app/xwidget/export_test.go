@@ -26,3 +26,12 @@ func (l *RowList) ScrollToOffset(offset float32) { l.list.ScrollToOffset(offset)
 
 // ScrollToOffset scrolls to a distance from the top.
 func (g *Grid) ScrollToOffset(offset float32) { g.list.ScrollToOffset(offset) }
+
+// Messages returns the shown messages, oldest first.
+func (t *Toasts) Messages() []string {
+	var all []string
+	for _, c := range t.cards {
+		all = append(all, c.toast.Message)
+	}
+	return all
+}

@@ -10,6 +10,7 @@ import (
 	"fyne.io/fyne/v2/widget"
 
 	"settle.example/settle/app/look"
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/internal/written"
 )
 
@@ -198,12 +199,12 @@ func (f *TextField) counts() bool { return f.lines > 1 && f.MaxLength > 0 }
 func (f *TextField) left() string {
 	n := cmp.Or(f.SoftLimit, f.MaxLength) - utf8.RuneCountInString(f.entry.Text)
 	if n < 0 {
-		return "You have " + CountOf(-n, "character", "characters") + " too many"
+		return "You have " + plural.Count(-n, "character", "characters") + " too many"
 	}
 	if n == 1 {
 		return "You have 1 character left"
 	}
-	return "You have " + FormatCount(n) + " characters left"
+	return "You have " + plural.Number(n) + " characters left"
 }
 
 // sides is the space before and after the text.

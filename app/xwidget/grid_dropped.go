@@ -5,6 +5,8 @@ import (
 	"strings"
 
 	"fyne.io/fyne/v2"
+
+	"settle.example/settle/internal/plural"
 )
 
 // dropped returns the columns that are hidden at a width.
@@ -70,7 +72,7 @@ func (n droppedNote) Layout(objs []fyne.CanvasObject, size fyne.Size) {
 	for _, o := range objs {
 		note, count := o.(*Text), len(n.g.dropped(size.Width))
 		if note.Hidden = count == 0; !note.Hidden {
-			note.SetContent("To see " + CountOf(count, "more column", "more columns") + howToSee)
+			note.SetContent("To see " + plural.Count(count, "more column", "more columns") + howToSee)
 			note.described = note.Content // it is not news, as readers get every column
 			setBounds(note, gridSide, 0, size.Width-2*gridSide, cellLine)
 		}

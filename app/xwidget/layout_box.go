@@ -8,7 +8,7 @@ import (
 	"settle.example/settle/app/look"
 )
 
-// VBox stacks objects vertically at full width, gap apart. [layout.NewSpacer] takes the remaining height.
+// VBox stacks objects vertically at full width, gap apart. A spacer takes the remaining height.
 func VBox(gap float32, objs ...fyne.CanvasObject) *fyne.Container {
 	return container.New(&vbox{gap: gap}, objs...)
 }

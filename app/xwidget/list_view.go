@@ -10,6 +10,7 @@ import (
 	"fyne.io/fyne/v2/widget"
 
 	"settle.example/settle/app/desktop/fault"
+	"settle.example/settle/internal/plural"
 )
 
 // listRow is a row of a listView. Scrolling refills it often, so it should update only what changed.
@@ -61,7 +62,7 @@ func (l *listView) AccessibilityLabel() string {
 	if row, ok := l.filled[l.current].(fyne.Accessible); ok {
 		return row.AccessibilityLabel()
 	}
-	return "List of " + CountOf(l.length(), "row", "rows")
+	return "List of " + plural.Count(l.length(), "row", "rows")
 }
 
 // AccessibilityRole says that this is a container.

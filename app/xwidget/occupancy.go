@@ -7,6 +7,7 @@ import (
 	"fyne.io/fyne/v2/driver/desktop"
 
 	"settle.example/settle/app/look"
+	"settle.example/settle/internal/plural"
 )
 
 // NightState is a night's availability.
@@ -196,7 +197,7 @@ func (c *OccupancyCalendar) describe(night time.Time) string {
 func (c *OccupancyCalendar) Summary() string {
 	switch {
 	case !c.From.IsZero():
-		return "Selected: " + CountOf(Nights(c.From, c.To), "night", "nights") + ", from " + FormatDay(c.From) + " to the morning of " + FormatDay(c.To)
+		return "Selected: " + plural.Count(Nights(c.From, c.To), "night", "nights") + ", from " + FormatDay(c.From) + " to the morning of " + FormatDay(c.To)
 	case !c.over.IsZero():
 		return c.describe(c.over)
 	case c.focused:

@@ -9,6 +9,7 @@ import (
 	"fyne.io/fyne/v2/widget"
 
 	"settle.example/settle/app/look"
+	"settle.example/settle/internal/plural"
 )
 
 var (
@@ -86,9 +87,9 @@ func (p *ProgressPanel) status() string {
 	case p.Total == 100:
 		return strconv.Itoa(p.Done) + "%"
 	case p.Total > 0:
-		return FormatCount(p.Done) + " of " + FormatCount(p.Total) + ", " + strconv.Itoa(int(p.share()*100)) + "%"
+		return plural.Number(p.Done) + " of " + plural.Number(p.Total) + ", " + strconv.Itoa(int(p.share()*100)) + "%"
 	case p.Done > 0:
-		return FormatCount(p.Done) + " done so far"
+		return plural.Number(p.Done) + " done so far"
 	}
 	return "Starting"
 }

@@ -67,9 +67,6 @@ func allDigits(s string) bool {
 // have no pence.
 func FormatPounds(pence int64) string { return strings.TrimSuffix(plural.Pounds(pence), ".00") }
 
-// FormatCount writes a whole number with commas: 12,345.
-func FormatCount(n int) string { return plural.Number(n) }
-
 func pad2(n int) string {
 	if n < 10 {
 		return "0" + strconv.Itoa(n)

@@ -9,6 +9,7 @@ import (
 
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/plural"
 )
 
 const mostPence = 999_999_999
@@ -65,7 +66,7 @@ func TestPoundsRoundTrip(t *testing.T) {
 	if s := xwidget.FormatPounds(-123456); s != "-£1,234.56" {
 		t.Errorf("a debt is written %q", s)
 	}
-	if s := xwidget.FormatCount(-1234567); s != "-1,234,567" {
+	if s := plural.Number(-1234567); s != "-1,234,567" {
 		t.Errorf("a count is written %q", s)
 	}
 }

@@ -7,6 +7,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"settle.example/settle/app/look"
+	"settle.example/settle/internal/plural"
 )
 
 // TimelineBar is a run of nights in a row of a [Timeline].
@@ -140,7 +141,7 @@ func (t *Timeline) FocusTarget() fyne.Focusable { return t.list }
 
 // AccessibilityLabel says what the timeline covers.
 func (t *Timeline) AccessibilityLabel() string {
-	return "Timeline of " + CountOf(t.weeks, "week", "weeks") + " from " + FormatDay(t.first) + ", " + CountOf(len(t.rows), "row", "rows")
+	return "Timeline of " + plural.Count(t.weeks, "week", "weeks") + " from " + FormatDay(t.first) + ", " + plural.Count(len(t.rows), "row", "rows")
 }
 
 // AccessibilityRole says that this is a container.

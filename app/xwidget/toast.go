@@ -132,15 +132,6 @@ func (t *Toasts) TurnPage() {
 	}
 }
 
-// Messages returns the shown messages, oldest first.
-func (t *Toasts) Messages() []string {
-	var all []string
-	for _, c := range t.cards {
-		all = append(all, c.toast.Message)
-	}
-	return all
-}
-
 // Act runs the action of the newest toast that has one, as Ctrl+Z should, and reports whether there was one.
 func (t *Toasts) Act() bool {
 	for _, c := range slices.Backward(t.cards) {

@@ -21,6 +21,7 @@ import (
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/rentcap"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -142,7 +143,7 @@ func (b *builder) found() {
 			b.orgs = append(b.orgs, o.Code)
 		}
 	}
-	limit := setup.FirstCap(b.reference, core.DateOf(b.end))
+	limit := rentcap.FirstCap(b.reference, core.DateOf(b.end))
 	limit.From = core.DateOf(b.now)
 	founding := sqlite.Founding{
 		System: "Invented system", Person: "Reg Invented", Org: Org, Orgs: all, Cap: limit,

@@ -133,8 +133,9 @@ var rules = append(floorRules(), []rule{
 		why: "a concern leaves its package only on a screen or in a sealed letter: never in a report, a notice, a file or a log",
 	},
 	{
-		from: []string{"~/..."}, except: []string{"~/app", "~/app/settlectl/safetycmd", "~/app/demo", "~/app/screen/concerns", "~/marketplace/sqlite"}, direct: []string{speakup},
-		why: "no task, report or notice may mention or count concerns; the store only asks which letters must outlast their expiry",
+		from: []string{"~/..."}, direct: []string{speakup},
+		except: []string{"~/app", "~/app/settlectl/safetycmd", "~/app/settlectl/admincmd", "~/app/demo", "~/app/screen/concerns", "~/marketplace/sqlite"},
+		why:    "no task, report or notice may mention or count concerns; an always-on computer only writes cover for them, and the store only asks which letters must outlast their expiry",
 	},
 	{
 		from: []string{"~/..."}, except: []string{speakup, "~/marketplace/sqlite"}, direct: []string{letterrows},

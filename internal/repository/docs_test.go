@@ -18,24 +18,32 @@ var (
 	notInAnchor     = regexp.MustCompile(`[^\w -]`)
 )
 
-// markdownPages returns the text of every page in the repository, by path.
-func markdownPages(t *testing.T) map[string]string {
+// walkRepository visits every file and folder, apart from hidden folders and what a build writes.
+func walkRepository(t *testing.T, visit func(name string, entry fs.DirEntry)) {
 	t.Helper()
-	pages, root := map[string]string{}, os.DirFS(top)
-	expect.NoError(t, fs.WalkDir(root, ".", func(name string, entry fs.DirEntry, err error) error {
+	expect.NoError(t, fs.WalkDir(os.DirFS(top), ".", func(name string, entry fs.DirEntry, err error) error {
 		if err != nil || name == "." {
 			return err
 		}
 		if entry.IsDir() && (name[0] == '.' || name == "bin" || name == "dist") {
 			return fs.SkipDir
 		}
-		if path.Ext(name) != ".md" {
-			return nil
-		}
-		text, err := fs.ReadFile(root, name)
-		pages[name] = string(text)
-		return err
+		visit(name, entry)
+		return nil
 	}))
+}
+
+// markdownPages returns the text of every page in the repository, by path.
+func markdownPages(t *testing.T) map[string]string {
+	t.Helper()
+	pages := map[string]string{}
+	walkRepository(t, func(name string, _ fs.DirEntry) {
+		if path.Ext(name) == ".md" {
+			text, err := os.ReadFile(path.Join(top, name))
+			expect.NoError(t, err)
+			pages[name] = string(text)
+		}
+	})
 	return pages
 }
 

@@ -8,11 +8,12 @@ import (
 	"testing"
 
 	"settle.example/settle/assets"
+	"settle.example/settle/internal/test/expect"
 )
 
 // TestRuleKeysExist finds a key that would panic when its text is shown.
 func TestRuleKeysExist(t *testing.T) {
-	reads, rules, found := regexp.MustCompile(`^(Rule(On|Text|Source)|StaleNote|rule|ruleNote|afterRule)$`), assets.Rules(), 0
+	reads, rules, found := regexp.MustCompile(`^(Rule(On|Text|Source)|StaleRuleNote|rule|ruleNote|AfterRule)$`), assets.Rules(), 0
 	check := func(call *ast.CallExpr) {
 		name, _ := call.Fun.(*ast.Ident)
 		if method, ok := call.Fun.(*ast.SelectorExpr); ok {
@@ -39,7 +40,5 @@ func TestRuleKeysExist(t *testing.T) {
 			}
 		}
 	}
-	if found == 0 {
-		t.Error("no use of a rule was found")
-	}
+	expect.AtLeast(t, found, 100) // fewer suggests that one of those functions has been renamed
 }

@@ -36,3 +36,14 @@ func TestAGuestsNumberMayBeFromTheirOwnCountry(t *testing.T) {
 		expect.Equal(t, written.WithoutMistypedAbroad(text) == text, isKept, text)
 	}
 }
+
+func TestTelephone(t *testing.T) {
+	for text, want := range map[string]string{"919800000001": "+919800000001", "+91 98000 00001": "+91 98000 00001", "07700 900123": "07700 900123", "07700900123": "07700900123", "9800000001": "9800000001", "": ""} {
+		if got := written.Telephone(text); got != want {
+			t.Errorf("Telephone(%q) is %q, not %q", text, got, want)
+		}
+	}
+	if a, b := written.SameTelephone("+44 (0)7700 900123"), written.SameTelephone("07700900123"); a != b || a != "700900123" {
+		t.Errorf("one telephone is %q and %q", a, b)
+	}
+}

@@ -184,44 +184,6 @@ func TestSmallThings(t *testing.T) {
 			t.Errorf("NoName(%q) is %t", text, !want)
 		}
 	}
-	for text, want := range map[string]string{"Yes": "yes", "Y": "yes", "✓": "yes", "1": "yes", "x": "yes", "no": "no", "–": "no", "Not available": "no", "Available": "yes", "0": "no", "maybe": "", "": "", "yes and no": ""} {
-		yes, ok := YesNo(text)
-		got := map[bool]string{true: "yes", false: "no"}[yes]
-		if !ok {
-			got = ""
-		}
-		if got != want {
-			t.Errorf("YesNo(%q) is %q", text, got)
-		}
-	}
-	for text, want := range map[string]string{"gu27xx": "GU2 7XX", "GU2 7XX": "GU2 7XX", " gu2 ": "GU2 ", "SW1A 1AA": "SW1A 1AA", "GU2 OXX": "GU2 0XX", "Guildford": "", "": "", "7XX": "", "GU27 2AB": "GU27 2AB", "GU27": "GU27 ", "GU2 7": "GU2 "} {
-		out, in, ok := Postcode(text)
-		got := out + " " + in
-		if !ok {
-			got = ""
-		}
-		if got != want {
-			t.Errorf("Postcode(%q) is %q, not %q", text, got, want)
-		}
-	}
-	for text, want := range map[string]string{"919800000001": "+919800000001", "+91 98000 00001": "+91 98000 00001", "07700 900123": "07700 900123", "07700900123": "07700900123", "9800000001": "9800000001", "": ""} {
-		if got := Telephone(text); got != want {
-			t.Errorf("Telephone(%q) is %q, not %q", text, got, want)
-		}
-	}
-	if a, b := SameTelephone("+44 (0)7700 900123"), SameTelephone("07700900123"); a != b || a != "700900123" {
-		t.Errorf("one telephone is %q and %q", a, b)
-	}
-	for text, want := range map[string]bool{"9.198E+11": true, "9,2e+12": true, "######": true, "919800000001": false, "E+11": false, "": false, "2E": false, "Ada E+1": false} {
-		if SpoiltNumber(text) != want {
-			t.Errorf("SpoiltNumber(%q) is %t", text, !want)
-		}
-	}
-	for text, want := range map[string]bool{"Ad?b?y?": true, "Ok?nkw?": true, "NÃºÃ±ez": true, "Núñez": false, "JOÃO": false, "?": false, "Ada ?": false} {
-		if SpoiltLetters(text) != want {
-			t.Errorf("SpoiltLetters(%q) is %t", text, !want)
-		}
-	}
 }
 
 func TestClosest(t *testing.T) {

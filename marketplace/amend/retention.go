@@ -1,6 +1,7 @@
 package amend
 
 import (
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 )
@@ -20,7 +21,7 @@ func (c SetRetention) Decide(v command.View) ([]core.Draft, error) {
 	case !v.Actor().Speaks(c.Org):
 		return nil, core.Errorf(core.NotAllowed, "Only a lead at %s or a coordinator can change how long details are kept. Ask one of them.", command.OrgLabel(c.Org))
 	case c.Days < core.MinRetention || c.Days > core.MaxRetention:
-		return nil, core.Errorf(core.Invalid, "Enter the number of days to keep personal details. It must be between %d and %s.", core.MinRetention, core.Thousands(core.MaxRetention)).On("days")
+		return nil, core.Errorf(core.Invalid, "Enter the number of days to keep personal details. It must be between %d and %s.", core.MinRetention, plural.Number(core.MaxRetention)).On("days")
 	case c.Days == sys.Retention(c.Org):
 		return nil, nil
 	}

@@ -343,7 +343,7 @@ func (p *GuestPlan) laterDriver(g command.Gap) *core.PlannedPickup {
 		return nil
 	}
 	for _, h := range p.pairings {
-		if h.Pairing == g.About && h.Asked > p.arrival.TaxiSince && !(&guests.Plan{Arrival: p.arrival}).Elsewhere(&h.PlannedPickup) {
+		if h.Pairing == g.About && p.arrival.AskedAfterTaxi(&h.PlannedPickup) && !(&guests.Plan{Arrival: p.arrival}).Elsewhere(&h.PlannedPickup) {
 			return &h.PlannedPickup
 		}
 	}

@@ -134,7 +134,7 @@ func (s *PlannedStep) Note(today core.Date) string {
 	case s.Due < today && s.Chased.IsZero():
 		return "Was due " + about + s.Due.Long()
 	case s.Status == StatusLate:
-		return plural.Capital(about + core.Count(int(today-max(s.Due, s.Chased)), "day") + " late")
+		return plural.Capital(about + plural.Of(int(today-max(s.Due, s.Chased)), "day") + " late")
 	case s.Due < today: // the arrival was entered today
 		return "Due now"
 	case s.Planned:

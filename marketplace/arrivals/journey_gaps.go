@@ -136,7 +136,7 @@ func (r *GapRow) When(now core.Instant) string {
 	case days < 2:
 		return []string{"Today", "Tomorrow"}[days]
 	default:
-		return "In " + core.Count(days, "day")
+		return "In " + plural.Of(days, "day")
 	}
 }
 
@@ -164,7 +164,7 @@ func (g *GapList) Headline() string {
 	case 1:
 		return "1 arrival needs something"
 	}
-	return core.Count(len(g.Rows), "arrival") + " need something"
+	return plural.Of(len(g.Rows), "arrival") + " need something"
 }
 
 // Tally counts the people by want: "Bed 3 · pickup 2". Scripts read it, so it cannot be reworded.
@@ -269,10 +269,10 @@ func (j *Journey) addSteps(row *GapRow) {
 		}
 	}
 	if changed := slices.DeleteFunc(j.Late(leadHears), func(s *PlannedStep) bool { return s.Changed == "" }); len(changed) > 0 {
-		row.Lacks = append(row.Lacks, Lack{Want: WantTidying, Label: core.Count(len(changed), "update") + " to send", By: core.MaxDate})
+		row.Lacks = append(row.Lacks, Lack{Want: WantTidying, Label: plural.Of(len(changed), "update") + " to send", By: core.MaxDate})
 	}
 	if len(row.Late) > 0 {
-		row.Lacks = append(row.Lacks, Lack{Want: WantSteps, Label: core.Count(len(row.Late), "step") + " late", By: core.MaxDate})
+		row.Lacks = append(row.Lacks, Lack{Want: WantSteps, Label: plural.Of(len(row.Late), "step") + " late", By: core.MaxDate})
 	}
 }
 
@@ -286,7 +286,7 @@ func (h *JourneyPairing) waiting(now core.Instant) string {
 	if h.Deadline-now > core.MaxCallHours*command.CallHour { // asked in turn, where a late answer counts
 		return "requested"
 	}
-	return "requested, " + core.Count(int((h.Deadline-now)/3600), "hour") + " left"
+	return "requested, " + plural.Of(int((h.Deadline-now)/3600), "hour") + " left"
 }
 
 // chases reports whether a step is open, has reminders and is not postponed.
@@ -348,7 +348,7 @@ func (j *Journey) StayLacks() (all []Lack) {
 	switch ends := "after " + j.StayEnds.DayAndMonth(); {
 	case due && j.Home.State == core.HomeFound:
 		between := core.Range{max(j.StayEnds, j.Today), j.Home.From}
-		home.Label = "no bed for " + core.Count(between.Nights(), "night") + " before moving to their next home"
+		home.Label = "no bed for " + plural.Of(between.Nights(), "night") + " before moving to their next home"
 		if j.Leads {
 			home.Way = bookings.FindRoomWay("Find a room", []core.ID{j.Arrival}, between)
 		}
@@ -364,7 +364,7 @@ func (j *Journey) StayLacks() (all []Lack) {
 	}
 	if s := j.Step("buddy_contact"); j.Contact.Silent(j.Today) && !j.Stopped && !j.Colleague && (s == nil || !s.Answered()) {
 		all = append(all, Lack{
-			Want: WantContact, Label: "no contact for " + core.Count(int(j.Today-j.Contact.Since), "day"), By: j.Today + nearLanding,
+			Want: WantContact, Label: "no contact for " + plural.Of(int(j.Today-j.Contact.Since), "day"), By: j.Today + nearLanding,
 			Way: command.Way{Label: "Record contact", Do: j.Tick(core.DayHeard, core.StepDone, 0)},
 		})
 	}

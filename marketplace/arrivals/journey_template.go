@@ -10,6 +10,7 @@ import (
 	"sync"
 
 	"settle.example/settle/assets"
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/internal/written"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
@@ -96,9 +97,9 @@ func (t Template) AnchorLabel(from string) string {
 func (t Template) When(s JourneyStep) string {
 	switch anchor := t.AnchorLabel(s.From); {
 	case s.Days < 0:
-		return core.Count(-s.Days, "day") + " before " + anchor
+		return plural.Of(-s.Days, "day") + " before " + anchor
 	case s.Days > 0:
-		return core.Count(s.Days, "day") + " after " + anchor
+		return plural.Of(s.Days, "day") + " after " + anchor
 	default:
 		return "by " + anchor
 	}

@@ -39,7 +39,7 @@ func AddressDue(v command.View, r *core.Room, b *core.Booking) (moved []string, 
 	changed := since == sentAt && (core.SubjectOf(h.Last) != h.ID || !r.HomeSince.IsZero()) // perhaps later in the same second
 	for _, guest := range b.Guests() {
 		if a, err := v.Arrival(guest); err == nil && a.Facts.Org != b.Facts.GuestOrg {
-			moved, since, changed = append(moved, a.Facts.Org), max(since, a.OrgSince), true
+			moved, since, changed = append(moved, a.Facts.Org), max(since, a.MovedAt()), true
 		}
 	}
 	if min(since, now) > sentAt || changed && b.WayIn.IsZero() {

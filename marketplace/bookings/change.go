@@ -56,7 +56,7 @@ func (c ProposeChange) Decide(v command.View) ([]core.Draft, error) {
 		}
 	}
 	switch {
-	case b.Corrected.PlainWeek == 0:
+	case !b.HasCorrectedRent():
 	case c.Week == week:
 		c.Week = b.UnchangedWeek()
 	case c.Dates == dates:

@@ -277,20 +277,24 @@ func (c CorrectBooking) PreviewAfter(v command.View, first ...command.Command) (
 		return nil, nil, err
 	}
 	for _, d := range x.batch.Drafts {
-		switch link := d.Fact.(type) {
-		case *core.BookingReinstated:
+		if link, ok := d.Fact.(*core.BookingReinstated); ok {
 			after, _ = r.BookingByID(link.As)
-		case *core.StayAgreed: // its past nights are recorded once the keeper has answered
-			next, _ := r.BookingByID(link.Booking)
-			next.Dates.From = link.From
+		}
+	}
+	next := *cmp.Or(after, b)
+	for _, d := range x.batch.Drafts {
+		// Past nights are only recorded once the keeper has answered.
+		if agreed, ok := d.Fact.(*core.StayAgreed); ok && agreed.Booking == next.ID {
+			next.Dates.From = agreed.From
 		}
 	}
 	if after != nil {
-		return after, x.batch.Drafts, nil
+		return &next, x.batch.Drafts, nil
 	}
-	if b.UndoWaits(x.now) {
-		b.State, b.LeftOn = core.StateConfirmed, 0
+	if next.UndoWaits(x.now) {
+		next.State, next.LeftOn = core.StateConfirmed, 0
 	}
+	b = &next
 	for _, change := range b.Changes {
 		isOld := slices.ContainsFunc(x.was.Changes, func(old core.BookingChange) bool { return old.ID == change.ID })
 		if !isOld && change.State != core.ChangeInEffect {

@@ -59,8 +59,7 @@ func KeeperDuties(r *core.Room, device core.DeviceID, now core.Instant) []core.D
 // handDue hands the calendar of a room that was imported for its host to the device on which they claimed it. Leads may
 // have covered for each other until then.
 func handDue(r *core.Room) []core.Draft {
-	withLeads := r.Epoch <= 1 || r.Kept.Covered && !r.Kept.GivenAway
-	if !withLeads || r.ClaimedOn.IsZero() || r.ClaimedOn == r.Keeper {
+	if !r.StaysWithLeads() || r.ClaimedOn.IsZero() || r.ClaimedOn == r.Keeper {
 		return nil
 	}
 	return []core.Draft{{Subject: r.ID, Fact: &core.KeeperHanded{To: r.ClaimedOn, Ends: r.Kept.Opened}}}

@@ -62,7 +62,7 @@ type Placement struct {
 	Party  Party
 	Nights core.Range
 	Now    core.Instant
-	System *core.System // only needed for the findings in fit.Listing
+	System *core.System // only needed for [rooms.ListingFindings]
 
 	Household   rooms.HouseholdNotes
 	Clearance   command.Clearance
@@ -281,16 +281,16 @@ func (p *Placement) newJourneys(v command.View, b *core.Booking) (all []command.
 // refuseUnreleased explains a room that only seems to be taken, because its keeper has not heard that a booking ended.
 // It is nil if the nights would still be unavailable.
 func (p *Placement) refuseUnreleased(v command.View) error {
-	room, freed := *p.Room, *p
-	room.Bookings = slices.Clone(room.Bookings)
-	for i, b := range room.Bookings {
-		if nights := b.Unreleased(); nights.Nights() > 0 {
-			shortened := *b
-			shortened.Held = core.RangeOrZero(core.Range{b.Held.From, nights.From})
-			room.Bookings[i] = &shortened
+	freed := *p
+	freed.Room = p.Room.WithBookings(func(b *core.Booking) *core.Booking {
+		nights := b.Unreleased()
+		if nights.Nights() <= 0 {
+			return b
 		}
-	}
-	freed.Room = &room
+		shortened := *b
+		shortened.Held = core.RangeOrZero(core.Range{b.Held.From, nights.From})
+		return &shortened
+	})
 	if freed.Check(rooms.CalendarFindings) != 0 {
 		return nil
 	}

@@ -28,10 +28,10 @@ func (p *Placement) Refusal(found rooms.Findings) error {
 		return p.refuseNights(code).On("dates")
 	case code == rooms.HomeTooSmall:
 		return core.Errorf(core.Refused, "This home can only take %s at a time. Choose another room, or ask the host to raise the limit.",
-			core.Count(p.LodgerLimit, "lodger")).On("arrivals")
+			plural.Of(p.LodgerLimit, "lodger")).On("arrivals")
 	case code == rooms.HomeFull:
 		return core.Errorf(core.Refused, "This home can only take %s at a time, and %s already booked on some of these nights. "+
-			"Choose other dates or another room.", core.Count(p.LodgerLimit, "lodger"), plural.Count(p.Lodgers, "is", "are")).On("dates")
+			"Choose other dates or another room.", plural.Of(p.LodgerLimit, "lodger"), plural.Count(p.Lodgers, "is", "are")).On("dates")
 	case code == rooms.Untold:
 		return errUntold()
 	case code == rooms.FamilyTooLarge:
@@ -71,22 +71,22 @@ func (p *Placement) refuseListing(code rooms.Findings) error {
 }
 
 func (p *Placement) refuseTerms(code rooms.Findings) error {
-	f, nights := &p.Room.Facts, core.Count(p.Nights.Nights(), "night")
+	f, nights := &p.Room.Facts, plural.Of(p.Nights.Nights(), "night")
 	switch code {
 	case rooms.FirstNightPast:
 		return core.Errorf(core.Invalid, "The first night (%s) is in the past. Choose today or a later date.", p.Nights.From.Long()).On("dates")
 	case rooms.TooMany:
 		return core.Errorf(core.Refused, "This room sleeps %s, but your request is for %s. Choose another room.",
-			core.Count(f.Capacity(), "guest"), core.Count(p.Party.People, "guest")).On("arrivals")
+			plural.Of(f.Capacity(), "guest"), plural.Of(p.Party.People, "guest")).On("arrivals")
 	case rooms.TooShort:
 		return core.Errorf(core.Refused, "The minimum stay in this room is %s, but your request is for %s. "+
-			"Add more nights or choose another room.", core.Count(f.MinNights, "night"), nights).On("dates")
+			"Add more nights or choose another room.", plural.Of(f.MinNights, "night"), nights).On("dates")
 	case rooms.TooLong:
 		return core.Errorf(core.Refused, "The maximum stay in this room is %s, but your request is for %s. "+
-			"Request fewer nights or choose another room.", core.Count(f.MaxNights, "night"), nights).On("dates")
+			"Request fewer nights or choose another room.", plural.Of(f.MaxNights, "night"), nights).On("dates")
 	default:
 		return core.Errorf(core.Refused, "The host needs to be told at least %s before a stay starts. The first night must be %s or later.",
-			core.Count(f.NoticeDays, "day"), (p.Now.Date() + core.Date(f.NoticeDays)).Long()).On("dates")
+			plural.Of(f.NoticeDays, "day"), (p.Now.Date() + core.Date(f.NoticeDays)).Long()).On("dates")
 	}
 }
 
@@ -96,7 +96,7 @@ func (p *Placement) refuseNights(code rooms.Findings) *core.Error {
 		return core.Errorf(core.NotFree, "This bed has 2 listings, and the other one is booked or blocked on some of these nights. Choose other dates.")
 	case rooms.NoGap:
 		return core.Errorf(core.NotFree, "The host needs a gap of %s between guests, and another guest is booked from %s. "+
-			"Choose other dates.", core.Count(p.Room.Facts.GapDays, "day"), p.tooClose().Held)
+			"Choose other dates.", plural.Of(p.Room.Facts.GapDays, "day"), p.tooClose().Held)
 	case rooms.Reopening:
 		return core.Errorf(core.NotFree, "Another guest may still need this room from %s. Their booking was ended by mistake and is "+
 			"waiting to reopen. Choose other dates or another room, or check with that guest’s lead.", p.reopening())

@@ -74,8 +74,8 @@ func fallback(v command.View, r *core.Room, old, request *core.Booking) []core.D
 		return []core.Draft{{Subject: r.ID, Fact: &core.KeeperChanged{Change: request.ID, Booking: old.ID, Dates: whole, Restores: true}}}
 	}
 	host, guest := r.Sides(v.System(), old, v.Actor(), now.Date())
-	mayUndo := guest || host && !old.Undo.ByLead
-	if !mayUndo || !old.Reopens(old.State) || old.UndoWaits(now) || old.Undo.Refused || !r.FreeBut(old.Dates, old.ID) {
+	mayUndo := guest || host && !old.OnlyLeadsUndoEnd()
+	if !mayUndo || !old.Reopens(old.State) || old.UndoWaits(now) || old.UndoWasRefused() || !r.FreeBut(old.Dates, old.ID) {
 		return nil
 	}
 	return []core.Draft{{Fact: &core.StayUndone{Room: r.ID, Booking: old.ID}}}

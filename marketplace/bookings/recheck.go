@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/guests"
@@ -126,7 +127,7 @@ func (p *Placement) objection(v command.View, b *core.Booking, code rooms.Findin
 			o.Words = "The host’s approval was for another home or trust."
 		}
 	case code.Has(rooms.LodgerFindings):
-		o.Words = "The home now takes no more than " + core.Count(p.LodgerLimit, "lodger") + " at a time, and more are booked."
+		o.Words = "The home now takes no more than " + plural.Of(p.LodgerLimit, "lodger") + " at a time, and more are booked."
 		o.Key = fmt.Sprint("lodgers ", p.LodgerLimit)
 	case code == rooms.NotLive:
 		o.Words, o.Key = "The room is no longer listed.", "retired"
@@ -153,7 +154,7 @@ func blockedDuring(r *core.Room, b *core.Booking) command.Objection {
 	for _, x := range blocked {
 		nights += x.Nights()
 	}
-	words := "The room’s calendar has " + core.Count(nights, "blocked night") + " from " + span.String() + "."
+	words := "The room’s calendar has " + plural.Of(nights, "blocked night") + " from " + span.String() + "."
 	if b.State != core.StateRequested {
 		words += " Ask the host whether the room is available then. If it is, the nights need to be unblocked."
 	}

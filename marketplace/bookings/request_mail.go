@@ -9,6 +9,7 @@ import (
 
 	"settle.example/settle/assets"
 	"settle.example/settle/internal/email"
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/internal/written"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
@@ -80,7 +81,7 @@ func (m MailRequest) lines() []string {
 		guest = "a colleague"
 	}
 	if m.People > 1 {
-		guest += " and " + core.Count(m.People-1, "other guest")
+		guest += " and " + plural.Of(m.People-1, "other guest")
 	}
 	how := "Open Settle and select Accept or Decline."
 	switch {
@@ -93,7 +94,7 @@ func (m MailRequest) lines() []string {
 	return []string{
 		greeting, "",
 		strings.TrimSpace(fmt.Sprintf("Can %s stay in your room “%s” from %s (%s)? The rent would be %s. %s",
-			guest, m.Room, m.Dates, core.Count(m.Dates.Nights(), "night"), m.Week.Week(), m.Pays)), "",
+			guest, m.Room, m.Dates, plural.Of(m.Dates.Nights(), "night"), m.Week.Week(), m.Pays)), "",
 		fmt.Sprintf("Please answer by %s. %s", m.Deadline, how), "",
 		"The guest will only get your address after you accept and we confirm the booking.", "",
 		"Thank you", m.Lead, m.LeadOrg,

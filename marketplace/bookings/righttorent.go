@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/rooms"
@@ -43,7 +44,7 @@ func movesIn(b *core.Booking, adult int) core.Date {
 	return StayDaysFor(b, b.Facts.People[adult-1]).MovesIn
 }
 
-// AdultChecks returns the status of each adult's check. Before [core.Booking.OpenChecks], it treats every permission as
+// AdultChecks returns the status of each adult's check. Before [core.Booking.WithChecksOpened], it treats every permission as
 // time-limited.
 func AdultChecks(b *core.Booking, today core.Date) []AdultCheck {
 	window := RightToRentWindow(today)
@@ -199,7 +200,7 @@ func (c RecordRightToRent) Decide(v command.View) ([]core.Draft, error) {
 	case !c.On.Valid() || c.On > today:
 		return nil, core.Errorf(core.Invalid, "Enter the date of the check. It must be today or in the past.").On("on")
 	case c.Adult < 1 || c.Adult > b.Adults():
-		return nil, core.Errorf(core.Invalid, "This booking is for %s. Select an adult on the booking, or change the number of adults first.", core.Count(b.Adults(), "adult")).On("adult")
+		return nil, core.Errorf(core.Invalid, "This booking is for %s. Select an adult on the booking, or change the number of adults first.", plural.Of(b.Adults(), "adult")).On("adult")
 	case !c.Until.IsZero() && (c.Unlimited || !c.Until.Valid() || c.Until < c.On):
 		return nil, core.Errorf(core.Invalid, "Enter the date their permission to stay ends, or confirm that it has no time limit. "+
 			"The end date cannot be before the date of the check.").On("until")
@@ -212,8 +213,9 @@ func (c RecordRightToRent) Decide(v command.View) ([]core.Draft, error) {
 	}
 	drafts := []core.Draft{c.draft(r, b)}
 	// Older versions know one record for a booking: they get it once every adult is checked.
-	b.Checks = append(b.Checks, core.RentCheck{Adult: c.Adult, On: c.On, Permission: c.permission()})
-	if len(b.RightToRent) == 0 && RightToRentOf(r, b, core.InstantOf(v.Now())).Seen {
+	checked := *b
+	checked.Checks = append(slices.Clip(b.Checks), core.RentCheck{Adult: c.Adult, On: c.On, Permission: c.permission()})
+	if len(b.RightToRent) == 0 && RightToRentOf(r, &checked, core.InstantOf(v.Now())).Seen {
 		drafts = append(drafts, seen)
 	}
 	return drafts, nil
@@ -269,6 +271,6 @@ func bookingToCheck(v command.View, id core.ID) (*core.Room, *core.Booking, erro
 	if state := b.StateAt(now); state != core.StateAccepted && state != core.StateConfirmed && state != core.StateArrived {
 		return nil, nil, stateError(b, now)
 	}
-	opened := WithLandings(v, b)
-	return r, opened, opened.OpenChecks(v.Opened)
+	opened, err := WithLandings(v, b).WithChecksOpened(v.Opened)
+	return r, opened, err
 }

@@ -4,7 +4,6 @@ import (
 	"context"
 	"strings"
 
-	"settle.example/settle/internal/measure"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/rooms"
@@ -47,9 +46,6 @@ type RoomHit struct {
 
 	Warning string // in a search for a guest, the open incidents and unhappy answers about its host that the reader may know of
 }
-
-// EarthRadiusKM is the mean radius of the earth (IUGG).
-const EarthRadiusKM = measure.EarthRadiusKM
 
 // Vacancies returns the runs of nights within which the room can be requested and nobody else is asking. The length of
 // the stay, the number of guests and the home's limit remain to be checked.

@@ -96,7 +96,7 @@ func RequestVerb(h *RoomHit) string {
 // RoomMiss is a live room that a search left out.
 type RoomMiss struct {
 	Findings             rooms.Findings
-	Taken                core.Range // for fit.Taken, including the days that the host wants between guests
+	Taken                core.Range // for [rooms.Taken], including the days that the host wants between guests
 	MinNights, MaxNights int
 	Week                 core.Pence
 	KM                   float64 // from the search's place, if it has one

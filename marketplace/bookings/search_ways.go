@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"settle.example/settle/internal/measure"
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/core"
 )
 
@@ -85,7 +86,7 @@ func (w *searchWays) fitLength(s RoomSearch) {
 				n, words = -n, "Shorten the stay to %s, until %s"
 			}
 			changed.Dates.To = s.Dates.From + core.Date(n)
-			if changed.Dates.Valid() && w.try(fmt.Sprintf(words, core.Count(n, "night"), changed.Dates.To.Long()), changed) {
+			if changed.Dates.Valid() && w.try(fmt.Sprintf(words, plural.Of(n, "night"), changed.Dates.To.Long()), changed) {
 				break
 			}
 		}
@@ -165,7 +166,7 @@ func (w *searchWays) fewer(s RoomSearch) {
 	}
 	for guests := min(s.Guests-1, 4); guests > 0; guests-- {
 		s.Guests = guests
-		if w.try("Search for "+core.Count(guests, "guest"), s) {
+		if w.try("Search for "+plural.Of(guests, "guest"), s) {
 			return
 		}
 	}
@@ -208,6 +209,6 @@ func (w *searchWays) several(s RoomSearch) {
 	}
 	if n := s.Dates.Nights(); n > 1 {
 		s.Dates.To = s.Dates.From + core.Date(n/2)
-		w.try("Search for the first "+core.Count(n/2, "night")+" only", s)
+		w.try("Search for the first "+plural.Of(n/2, "night")+" only", s)
 	}
 }

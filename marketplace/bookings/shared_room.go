@@ -202,8 +202,8 @@ func carryChecks(v command.View, r *core.Room, next *core.Booking) (drafts []cor
 	if old == nil || !old.IsJoinedBy(&next.Facts) {
 		return nil, err
 	}
-	opened := *old
-	if err := opened.OpenChecks(v.Opened); err != nil {
+	opened, err := old.WithChecksOpened(v.Opened)
+	if err != nil {
 		return nil, err
 	}
 	for i, id := range old.Facts.People {

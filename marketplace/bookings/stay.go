@@ -38,7 +38,7 @@ func (c MarkArrived) Decide(v command.View) ([]core.Draft, error) {
 		}
 	}
 	_, guest := r.Sides(v.System(), b, v.Actor(), today)
-	overrules := !c.AsPlanned && b.DueToCome(c.On) && needsOverruling(v, b.Reports.Came, c.On, b.ArrivedOn)
+	overrules := !c.AsPlanned && b.ArrivalOverrules(c.On, v.Next(0).Device)
 	switch state := b.StateAt(now); {
 	case c.AsPlanned && c.On == b.ArrivedOn:
 		return nil, nil
@@ -67,7 +67,7 @@ func (c MarkArrived) Decide(v command.View) ([]core.Draft, error) {
 		drafts = append(drafts, core.Draft{Fact: &core.ArrivalAssumed{Room: r.ID, Booking: b.ID, On: c.On}})
 	}
 	// A note counts as a decision, so an assumed date does without one.
-	if !plain || b.Noted != nil || b.Undo.Noted && !c.AsPlanned || overrules {
+	if !plain || b.Noted != nil || b.NoteWasUndone() && !c.AsPlanned || overrules {
 		note := &core.StayNoted{Room: r.ID, Booking: b.ID, Came: c.On}
 		if !b.LeftOn.IsZero() && b.LeftOn < c.On {
 			return nil, core.Errorf(core.Invalid, "The guest left on %s, so they cannot have arrived on %s. Correct the leaving date first.", b.LeftOn.Long(), c.On.Long()).On("on")
@@ -156,9 +156,9 @@ func (c MarkLeft) Decide(v command.View) ([]core.Draft, error) {
 	// The same date is written again for another reason, or to withdraw an undoing. A private reason cannot be compared.
 	again := !b.Undo.Ask.IsZero() || c.DropReason ||
 		explains && (c.Reason.Plain() != b.Reason || c.Reason != c.Reason.Plain() && c.Reason != core.ReasonSafety)
-	if !c.AsPlanned && b.DueToLeave(c.On) && needsOverruling(v, b.Reports.Left, c.On, b.LeftOn) {
+	if !c.AsPlanned && b.DepartureOverrules(c.On, v.Next(0).Device) {
 		drafts = append(drafts, core.Draft{Fact: &core.StayNoted{Room: r.ID, Booking: b.ID, Came: b.ArrivedOn, Left: c.On}})
-	} else if (!plain || b.Noted != nil || b.Undo.Noted) && (c.On != b.LeftOn || again) {
+	} else if (!plain || b.Noted != nil || b.NoteWasUndone()) && (c.On != b.LeftOn || again) {
 		drafts = append(drafts, core.Draft{Fact: &core.StayNoted{Room: r.ID, Booking: b.ID, Left: c.On}})
 	}
 	return append(drafts, markDeparture(b, r.ID, c, last, today, again)...), nil
@@ -193,7 +193,7 @@ func CheckNobodyElse(r *core.Room, booking core.ID, nights core.Range) error {
 		}
 		theirs := []core.Range{b.Held}
 		if !b.ArrivedOn.IsZero() { // an offline keeper has not yet released the unused nights
-			theirs[0] = b.Stay(nil).Clip(b.Held)
+			theirs = []core.Range{b.Stay(nil).Clip(b.Held)}
 		}
 		if b.Noted != nil {
 			theirs = b.Noted.Nights

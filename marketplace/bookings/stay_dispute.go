@@ -22,13 +22,14 @@ func (d *Dispute) Words(who string) string {
 
 // DisputeOf returns what the guest's lead has to decide, or nil. Recording either date again decides it.
 func DisputeOf(b *core.Booking) *Dispute {
-	came, left := b.Reports.Came, b.Reports.Left
+	came, disputesArrival := b.DisputedArrival()
+	left, disputesDeparture := b.DisputedDeparture()
 	switch {
 	case b.ArrivedOn.IsZero() || b.ArrivedOn == b.LeftOn: // no nights are counted
 		return nil
-	case came.DiffersFrom(b.ArrivedOn) && b.DueToCome(b.ArrivedOn):
+	case disputesArrival:
 		return disputedArrival(b, came)
-	case left.DiffersFrom(b.LeftOn) && b.DueToLeave(b.LeftOn):
+	case disputesDeparture:
 		leftOn := func(on core.Date) command.Way {
 			return command.Way{Label: "Left on " + on.Long(), Do: MarkLeft{Booking: b.ID, On: on}}
 		}
@@ -56,11 +57,6 @@ func disputedArrival(b *core.Booking, came core.StayReport) *Dispute {
 		d.Ways[0] = cameOn(came.On)
 	}
 	return d
-}
-
-// needsOverruling reports whether the report would outlast a plain record of the booked date from this computer.
-func needsOverruling(v command.View, r core.StayReport, booked, counted core.Date) bool {
-	return r.DiffersFrom(booked) && (booked == counted || r.Device != v.Next(0).Device)
 }
 
 func errNotAsPlanned() error {

@@ -28,7 +28,7 @@ func (c UndoDeparture) Decide(v command.View) ([]core.Draft, error) {
 		return nil, nil
 	case !b.Reopens(b.State):
 		return nil, refuseReopening(v, b)
-	case b.Undo.ByLead && !guest:
+	case b.OnlyLeadsUndoEnd() && !guest:
 		return nil, errLeadUndoes()
 	}
 	nights := core.Range{cmp.Or(b.LeftOn, b.Dates.From), b.Dates.To}

@@ -48,10 +48,11 @@ func (c *checker) bookingAtOnce(drafts []core.Draft) error {
 	if err != nil {
 		return err
 	}
-	b := &core.Booking{ID: unsaved, Facts: request.Facts, Dates: request.Facts.Dates}
+	var came core.Date
 	if note, _ := drafted[*core.StayNoted](drafts); note != nil {
-		b.ArrivedOn = note.Came
+		came = note.Came
 	}
+	b := &core.Booking{ID: unsaved, Facts: request.Facts, Dates: request.Facts.Dates, ArrivedOn: came}
 	names := strings.Split(d.Private.Seal[0].Fields[core.FieldName], "\n")
 	if err := c.sendingGuests(r, b, names, drafts); err != nil {
 		return err

@@ -38,7 +38,7 @@ func (b *BatchView) Decide(c Command) error {
 func (b *BatchView) Take(drafts []core.Draft) {
 	for _, d := range drafts {
 		ref := b.View.Next(len(b.Drafts))
-		e := &core.Entry{
+		e := core.Entry{
 			Ref: ref, Clock: core.Clock(b.Now().UnixMilli())<<16 + core.Clock(len(b.Drafts)),
 			Subject: d.Subject, Kind: d.Fact.Kind(), Version: d.Fact.Version(), Fact: d.Fact,
 		}
@@ -49,7 +49,7 @@ func (b *BatchView) Take(drafts []core.Draft) {
 			b.born[e.Subject] = nil
 		}
 		if entries, ok := b.born[e.Subject]; ok {
-			b.born[e.Subject] = append(entries, e)
+			b.born[e.Subject] = append(entries, &e)
 		}
 		if key := importKeyOf(d.Fact); key != [16]byte{} {
 			b.imports[key] = e.Subject

@@ -27,7 +27,7 @@ func UsualDeadline(now core.Instant) core.Instant {
 		return end - 1
 	}
 	end = CivilAfter(end)
-	for !core.WorkingDay(end.Date()) {
+	for !end.Date().IsWorkingDay() {
 		end = core.LondonTime(end.Date()+1, midday)
 	}
 	return end
@@ -56,9 +56,6 @@ func CivilBefore(event, now core.Instant) core.Instant {
 	}
 	return evening
 }
-
-// RequestDeadline returns when a request for a room expires, if it is sent now for a stay with this first night.
-func RequestDeadline(now core.Instant, first core.Date) core.Instant { return AnswerBy(now, first) }
 
 const (
 	leastTime    = 2 * time.Hour
@@ -91,7 +88,7 @@ func AfterWorkingHours(at core.Instant, hours int) core.Instant {
 	left := core.Instant(hours) * CallHour
 	for d := at.Date(); ; d++ {
 		end := core.StartOf(d + 1)
-		if core.WorkingDay(d) {
+		if d.IsWorkingDay() {
 			if left <= end-at {
 				return at + left
 			}

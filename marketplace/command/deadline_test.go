@@ -21,7 +21,7 @@ func TestRequestsExpireAtACivilHour(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			now := core.InstantOf(time.Date(2037, 3, 2, c.hour, c.minute, 0, 0, core.London))
-			expect.Equal(t, command.RequestDeadline(now, core.NewDate(2037, 3, c.firstNight)).String(), c.want)
+			expect.Equal(t, command.AnswerBy(now, core.NewDate(2037, 3, c.firstNight)).String(), c.want)
 		})
 	}
 }

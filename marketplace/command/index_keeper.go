@@ -3,6 +3,7 @@ package command
 import (
 	"time"
 
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/core"
 )
 
@@ -61,11 +62,11 @@ func LastSeenWords(now, at core.Instant, linked bool) string {
 	case ago < 2*time.Minute:
 		return ", last connected a moment ago"
 	case ago < time.Hour:
-		return ", last connected " + core.Count(int(ago/time.Minute), "minute") + " ago"
+		return ", last connected " + plural.Of(int(ago/time.Minute), "minute") + " ago"
 	case ago < 48*time.Hour:
-		return ", last connected " + core.Count(int(ago/time.Hour), "hour") + " ago"
+		return ", last connected " + plural.Of(int(ago/time.Hour), "hour") + " ago"
 	case ago < 14*24*time.Hour:
-		return ", last connected " + core.Count(int(ago/(24*time.Hour)), "day") + " ago"
+		return ", last connected " + plural.Of(int(ago/(24*time.Hour)), "day") + " ago"
 	}
 	return ", last connected on " + at.Date().Long()
 }

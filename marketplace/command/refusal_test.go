@@ -4,6 +4,7 @@ import (
 	"go/ast"
 	"go/parser"
 	"go/token"
+	"go/types"
 	"maps"
 	"path/filepath"
 	"regexp"
@@ -27,7 +28,7 @@ func way(s *fixture.Refusal) *fixture.Refusal {
 // holds expects what the refusal said would come by itself.
 func holds(s *fixture.Refusal, so bool) { s.Followed = so }
 
-// TestNoRefusalLeadsNowhere meets every refusal in the package's source and follows its advice.
+// TestNoRefusalLeadsNowhere meets every refusal in the source of the basic rules, and follows its advice.
 func TestNoRefusalLeadsNowhere(t *testing.T) {
 	var met []string
 	cases := maps.Clone(peopleRefusals)
@@ -61,21 +62,22 @@ func TestNoRefusalLeadsNowhere(t *testing.T) {
 	}
 }
 
+// basicRules are the packages in which every refusal needs a case.
+var basicRules = []string{
+	"core", "command", "members", "rooms", "guests", "volunteers", "bookings", "nights", "arrivals", "amend", "imports", "duty", "query",
+}
+
 // refusalsInSource returns the format string of each refusal's Errorf, by source position.
 func refusalsInSource(t *testing.T) map[string]string {
-	names, _ := filepath.Glob("*.go") // the pattern is valid
 	all, files := map[string]string{}, token.NewFileSet()
-	for _, name := range slices.DeleteFunc(names, func(n string) bool { return strings.HasSuffix(n, "_test.go") }) {
+	for _, name := range sourceFiles(t, basicRules) {
 		file, err := parser.ParseFile(files, name, nil, 0)
 		if err != nil {
 			t.Fatal(err)
 		}
 		for n := range ast.Preorder(file) {
 			call, ok := n.(*ast.CallExpr)
-			if !ok || len(call.Args) < 2 {
-				continue
-			}
-			if code, ok := call.Args[0].(*ast.Ident); !ok || !slices.Contains([]string{"Refused", "NotAllowed", "NotFree", "OverCap"}, code.Name) {
+			if !ok || len(call.Args) < 2 || !isRefusalCode(call.Args[0]) {
 				continue
 			}
 			at := files.Position(call.Pos()).String()
@@ -86,10 +88,29 @@ func refusalsInSource(t *testing.T) map[string]string {
 			all[at] = text
 		}
 	}
-	if len(all) < 100 {
-		t.Fatalf("found %d refusals in the source, want more than 100", len(all))
+	if len(all) < 200 {
+		t.Fatalf("found %d refusals in the source, want at least 200", len(all))
 	}
 	return all
+}
+
+// sourceFiles returns the Go files of these packages of the marketplace, without their tests.
+func sourceFiles(t *testing.T, packages []string) (all []string) {
+	for _, dir := range packages {
+		names, _ := filepath.Glob(filepath.Join("..", dir, "*.go")) // the pattern is valid
+		names = slices.DeleteFunc(names, func(n string) bool { return strings.HasSuffix(n, "_test.go") })
+		if len(names) == 0 {
+			t.Fatalf("found no source in marketplace/%s", dir)
+		}
+		all = append(all, names...)
+	}
+	return all
+}
+
+// isRefusalCode reports whether e names the code of a refusal, inside or outside package core.
+func isRefusalCode(e ast.Expr) bool {
+	name := strings.TrimPrefix(types.ExprString(e), "core.")
+	return slices.Contains([]string{"Refused", "NotAllowed", "NotFree", "OverCap"}, name)
 }
 
 // literal returns the text of a string literal, or of several joined by +.

@@ -3,6 +3,7 @@ package computer
 import (
 	"strings"
 
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/core"
 )
 
@@ -31,7 +32,7 @@ func OnlyHere(changes, photos int) string {
 		name string
 	}{{changes, "change"}, {photos, "photo"}} {
 		if of.n > 0 {
-			what = append(what, core.Count(of.n, of.name))
+			what = append(what, plural.Of(of.n, of.name))
 		}
 	}
 	switch changes + photos {
@@ -45,5 +46,5 @@ func OnlyHere(changes, photos int) string {
 
 // PhotosOnTheirWay says that the always-on computer has not confirmed some photos.
 func PhotosOnTheirWay(photos int) string {
-	return "The always-on computer is still waiting for " + core.Count(photos, "photo")
+	return "The always-on computer is still waiting for " + plural.Of(photos, "photo")
 }

@@ -71,6 +71,9 @@ func (a *Arrival) WasMerged() bool { return !a.JoinedTo.IsZero() || len(a.Absorb
 // MovedAt returns when the arrival last changed organisation, or zero.
 func (a *Arrival) MovedAt() Instant { return a.OrgSince }
 
+// AskedAfterTaxi reports whether a pickup was requested after transport was last arranged outside Settle.
+func (a *Arrival) AskedAfterTaxi(h *PlannedPickup) bool { return h.Asked > a.TaxiSince }
+
 // WasAt reports whether the arrival was moved away from an organisation and has not come back.
 func (a *Arrival) WasAt(org string) bool {
 	return org != a.Facts.Org && slices.ContainsFunc(a.Former, func(f FormerOrg) bool { return f.Org == org })

@@ -182,6 +182,21 @@ func (b *Booking) WithDues(guests []Due) *Booking {
 	return &known
 }
 
+// WithBookings returns a copy of the room in which each booking is replaced. To change one, replace returns a copy.
+func (r *Room) WithBookings(replace func(*Booking) *Booking) *Room {
+	next := *r
+	next.Bookings = replaceEach(r.Bookings, replace)
+	return &next
+}
+
+func replaceEach[T any](all []T, replace func(T) T) []T {
+	next := slices.Clone(all)
+	for i := range next {
+		next[i] = replace(next[i])
+	}
+	return next
+}
+
 // EndedIn returns the entry that ended the booking, which holds a private reason. It is zero for an open booking.
 func (b *Booking) EndedIn() Ref { return b.ending }
 
@@ -189,6 +204,9 @@ func (b *Booking) EndedIn() Ref { return b.ending }
 func (b *Briefing) OwedTo(device DeviceID) bool {
 	return !device.IsZero() && !slices.Contains(b.Devices, device)
 }
+
+// HasReachedDevice reports whether the details were ever sealed again for a device that lacked them.
+func (b *Briefing) HasReachedDevice() bool { return len(b.Devices) > 0 }
 
 // ReinstatedUntil returns until when another booking has taken this one's place, so that its end is no news. It may be zero.
 func (r *Room) ReinstatedUntil(b *Booking) Instant {

@@ -93,6 +93,9 @@ func (b *Booking) WasAlreadyAgreed(e *Entry) bool {
 	return change == SubjectOf(previous) && slices.ContainsFunc(b.Trail, func(s Step) bool { return s.Ref == previous && s.At == e.Clock.Instant() })
 }
 
+// HasCorrectedRent reports whether a [ChangeProposed] is judged against a rent from before a correction.
+func (b *Booking) HasCorrectedRent() bool { return b.Corrected.PlainWeek != 0 }
+
 // UnchangedWeek returns the rent for a [ChangeProposed] that must leave the agreed rent as it is.
 func (b *Booking) UnchangedWeek() Pence {
 	if change := b.awaitedChange(); change != nil {

@@ -101,8 +101,8 @@ func (d Date) FinancialYear() Range {
 	return Range{NewDate(year, time.April, 1), NewDate(year+1, time.April, 1)}
 }
 
-// WorkingDay reports whether a day is neither a weekend nor one of England's eight regular bank holidays.
-func WorkingDay(d Date) bool {
+// IsWorkingDay reports whether the day is neither a weekend nor one of England's eight regular bank holidays.
+func (d Date) IsWorkingDay() bool {
 	year, month, day := d.Time().Date()
 	weekday, easter := d.Time().Weekday(), easterSunday(year)
 	switch {
@@ -119,9 +119,6 @@ func WorkingDay(d Date) bool {
 	}
 	return true
 }
-
-// IsWorkingDay reports whether the day is neither a weekend nor one of England's eight regular bank holidays.
-func (d Date) IsWorkingDay() bool { return WorkingDay(d) }
 
 // easterSunday returns the Sunday after the paschal full moon, for the years 1900 to 2199.
 func easterSunday(year int) Date {

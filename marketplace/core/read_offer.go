@@ -34,6 +34,12 @@ func (f *PairingNoted) IsDetails() bool { return f.Event == NoteDetails }
 // NamesIn returns the entry that holds the guest's details for the volunteer.
 func (p *Pairing) NamesIn() Ref { return cmp.Or(p.Brief.entry, p.Asked) }
 
+// IsBriefedOn reports whether the volunteer was sent the guest's details after the last change to the arrival.
+func (p *Pairing) IsBriefedOn(a *Arrival) bool { return a.Changes <= p.Brief.Changes }
+
+// HasSeenAnswers reports whether the pairing's notes take account of all the guest's answers.
+func (p *Pairing) HasSeenAnswers(a *Arrival) bool { return len(a.Journey.Answers) <= p.AnswersSeen }
+
 // OfferLasts is how long an offer counts as confirmed. After that, its volunteer is asked last.
 const OfferLasts = 90 // days
 
@@ -53,7 +59,7 @@ func (o *Offer) HeardOn() Date {
 }
 
 // StateAt returns the offer's state at a time: closed after its last day, full if all slots are taken, lapsed after 90
-// days of silence. One-off offers are never full: see [Offer.Busy].
+// days of silence. One-off offers are never full.
 func (o *Offer) StateAt(now Instant) OfferState {
 	switch {
 	case o.State != OfferOpen:
@@ -83,6 +89,13 @@ func (o *Offer) Taken() int {
 func (o *Offer) PairingByID(id ID) (*Pairing, bool) {
 	p := o.Pairing(id)
 	return p, p != nil
+}
+
+// WithPairings is [Room.WithBookings] for an offer.
+func (o *Offer) WithPairings(replace func(*Pairing) *Pairing) *Offer {
+	next := *o
+	next.Pairings = replaceEach(o.Pairings, replace)
+	return &next
 }
 
 // NoteIn returns the entry whose text holds the offer's note.

@@ -5,39 +5,49 @@ import (
 	"strings"
 )
 
-// HideConcerns is [Room.HideConcerns] for an arrival.
-func (a *Arrival) HideConcerns(sys *System, reader Actor, on Date) {
+// WithoutConcerns is [Room.WithoutConcerns] for an arrival.
+func (a *Arrival) WithoutConcerns(sys *System, reader Actor, on Date) *Arrival {
+	shown := *a
 	if !sys.mayKnowConcerns(reader, a.Facts.Org, ID{}, on) {
-		a.Reason = a.Reason.Plain()
+		shown.Reason = a.Reason.Plain()
 	}
+	return &shown
 }
 
-// hideMove removes every sign that the guest has another room. The steps are folded state, so their words never change.
-func (b *Booking) hideMove() {
+// withoutMove removes every sign that the guest has another room. The steps are folded state, so their words never change.
+func (b *Booking) withoutMove() *Booking {
+	shown := *b
 	if b.State == StateMoved && b.LeftOn.IsZero() {
-		b.By = SideGuest
+		shown.By = SideGuest
 	}
-	b.State, b.MovedTo = b.State.ForHost(b.Dates, b.LeftOn), ID{}
+	shown.State, shown.MovedTo = b.State.ForHost(b.Dates, b.LeftOn), ID{}
 	confirmed := !b.ConfirmedAt.IsZero() // until then, a host may hear that another host was quicker
 	if confirmed && b.Reason == ReasonAlreadyPlaced {
-		b.Reason = ReasonOther
+		shown.Reason = ReasonOther
 	}
-	hide := func(step *Step) {
-		switch day, moved := strings.CutPrefix(step.What, "moved the guest to another room on "); {
+	hide := func(what string) string {
+		switch day, moved := strings.CutPrefix(what, "moved the guest to another room on "); {
 		case moved && b.ArrivedOn.IsZero():
-			step.What = "cancelled"
+			return "cancelled"
 		case moved:
-			step.What = "marked the departure on " + day
-		case step.What == "undid the move":
-			step.What = "undid the departure"
+			return "marked the departure on " + day
+		case what == "undid the move":
+			return "undid the departure"
 		case confirmed:
-			step.What = strings.TrimSuffix(step.What, becausePlaced)
+			return strings.TrimSuffix(what, becausePlaced)
 		}
+		return what
 	}
-	for i := range b.Trail {
-		hide(&b.Trail[i])
+	shown.Trail, shown.Undo.Step.What = reworded(b.Trail, hide), hide(b.Undo.Step.What)
+	return &shown
+}
+
+func reworded(trail []Step, reword func(what string) string) []Step {
+	steps := slices.Clone(trail)
+	for i := range steps {
+		steps[i].What = reword(steps[i].What)
 	}
-	hide(&b.Undo.Step)
+	return steps
 }
 
 var becausePlaced = because(ReasonAlreadyPlaced)
@@ -89,32 +99,27 @@ func (r Reason) Plain() Reason {
 	return r
 }
 
-// hide replaces a private reason with its plain code. Safety concerns have other readers: see [Room.HideConcerns].
-func (r *Reason) hide() {
-	if *r != ReasonSafety {
-		*r = r.Plain()
+// withoutPrivate replaces a private reason with its plain code. Safety concerns have other readers: see [Room.WithoutConcerns].
+func (r Reason) withoutPrivate() Reason {
+	if r == ReasonSafety {
+		return r
 	}
+	return r.Plain()
 }
 
-func (o *Offer) hidePrivateReasons(sys *System, a Actor, on Date) {
-	if a.Person == o.Facts.Volunteer || sys.ActsFor(a, o.Facts.Org, on) {
-		return
-	}
-	for _, p := range o.Pairings {
-		if !sys.ActsFor(a, p.Facts.GuestOrg, on) {
-			p.Reason.hide()
+// WithoutConcerns is [Room.WithoutConcerns] for an offer.
+func (o *Offer) WithoutConcerns(sys *System, a Actor, on Date) *Offer {
+	onVolunteersSide := a.Person == o.Facts.Volunteer || sys.ActsFor(a, o.Facts.Org, on)
+	return o.WithPairings(func(p *Pairing) *Pairing {
+		shown := *p
+		if !onVolunteersSide && !sys.ActsFor(a, p.Facts.GuestOrg, on) {
+			shown.Reason = p.Reason.withoutPrivate()
 		}
-	}
-}
-
-// HideConcerns is [Room.HideConcerns] for an offer.
-func (o *Offer) HideConcerns(sys *System, a Actor, on Date) {
-	o.hidePrivateReasons(sys, a, on)
-	for _, p := range o.Pairings {
 		if p.Reason == ReasonSafety && !sys.mayKnowConcerns(a, p.Facts.GuestOrg, o.Facts.Volunteer, on) {
-			p.Reason = ReasonOther
+			shown.Reason = ReasonOther
 		}
-	}
+		return &shown
+	})
 }
 
 // plainSteps maps how a private reason ends a [Step] to how its plain code does.
@@ -125,52 +130,57 @@ var plainSteps = func() (pairs [][2]string) {
 	return pairs
 }()
 
-// hidePrivateReasons leaves private reasons only to those on the host's side and on each guest's.
-func (r *Room) hidePrivateReasons(sys *System, a Actor, on Date) {
-	if !a.Person.IsZero() && (a.Person == r.HostPerson() || sys.ActsFor(a, r.Facts.HostOrg, on)) {
-		return
-	}
-	r.Reason.hide()
-	for _, b := range r.Bookings {
-		if sys.ActsFor(a, b.Facts.GuestOrg, on) {
-			continue
-		}
-		b.Reason.hide()
-		for i, step := range b.Trail {
-			for _, pair := range plainSteps {
-				if start, found := strings.CutSuffix(step.What, pair[0]); found {
-					b.Trail[i].What = start + pair[1]
-				}
+func (b *Booking) withoutPrivateReasons() *Booking {
+	shown := *b
+	shown.Reason = b.Reason.withoutPrivate()
+	shown.Trail = reworded(b.Trail, func(what string) string {
+		for _, pair := range plainSteps {
+			if start, found := strings.CutSuffix(what, pair[0]); found {
+				return start + pair[1]
 			}
 		}
-	}
+		return what
+	})
+	return &shown
 }
 
-// HideConcerns removes the safety reasons and private reasons that the actor may not know of from a freshly folded room.
-// It also hides moves from the host.
-func (r *Room) HideConcerns(sys *System, a Actor, on Date) {
-	r.hidePrivateReasons(sys, a, on)
+func (b *Booking) withoutSafetyReason() *Booking {
+	shown := *b
+	if b.Reason == ReasonSafety {
+		shown.Reason = ReasonOther
+	}
+	shown.Trail = reworded(b.Trail, func(what string) string { return strings.TrimSuffix(what, becauseUnsafe) })
+	return &shown
+}
+
+// WithoutConcerns returns the room without the safety reasons and private reasons that the actor may not know of. Private
+// reasons are only for those on the host's side and on each guest's. It also hides moves from the host.
+func (r *Room) WithoutConcerns(sys *System, a Actor, on Date) *Room {
+	isHost := !a.Person.IsZero() && a.Person == r.HostPerson()
+	onHostsSide := isHost || !a.Person.IsZero() && sys.ActsFor(a, r.Facts.HostOrg, on)
+	shown := *r
+	if !onHostsSide {
+		shown.Reason = r.Reason.withoutPrivate()
+	}
 	if r.Reason == ReasonSafety && !sys.mayKnowConcerns(a, r.Facts.HostOrg, r.HostPerson(), on) {
-		r.Reason = ReasonOther
+		shown.Reason = ReasonOther
 	}
-	for _, b := range r.Bookings {
-		if !a.Person.IsZero() && a.Person == r.HostPerson() {
-			b.hideMove()
+	return shown.WithBookings(func(b *Booking) *Booking {
+		if !onHostsSide && !sys.ActsFor(a, b.Facts.GuestOrg, on) {
+			b = b.withoutPrivateReasons()
 		}
-		if _, given := b.SafetyStep(); !given && b.Reason != ReasonSafety ||
-			sys.mayKnowConcerns(a, b.Facts.GuestOrg, r.HostPerson(), on) {
-			continue
+		if isHost {
+			b = b.withoutMove()
 		}
-		if b.Reason == ReasonSafety {
-			b.Reason = ReasonOther
+		_, given := b.SafetyStep()
+		if (given || b.Reason == ReasonSafety) && !sys.mayKnowConcerns(a, b.Facts.GuestOrg, r.HostPerson(), on) {
+			b = b.withoutSafetyReason()
 		}
-		for i := range b.Trail {
-			b.Trail[i].What = strings.TrimSuffix(b.Trail[i].What, becauseUnsafe)
-		}
-	}
+		return b
+	})
 }
 
-// Older versions wrote "a safety concern" as a plain reason. The HideConcerns methods hide it from people who could not
+// Older versions wrote "a safety concern" as a plain reason. The WithoutConcerns methods hide it from people who could not
 // read the incident that it opens today.
 
 // mayKnowConcerns reports whether the actor may know of a safety concern about a guest of org, who was placed with a

@@ -3,6 +3,8 @@ package core
 import (
 	"cmp"
 	"slices"
+
+	"settle.example/settle/internal/plural"
 )
 
 // NightsToBlock returns the nights to block when a request is declined because its dates are not available. There are
@@ -155,17 +157,17 @@ func (f RoomRules) Label() string {
 	}
 	switch {
 	case f.MinNights > 0 && f.MaxNights > 0:
-		said += ", for stays of " + Thousands(f.MinNights) + " to " + Count(f.MaxNights, "night")
+		said += ", for stays of " + plural.Number(f.MinNights) + " to " + plural.Of(f.MaxNights, "night")
 	case f.MinNights > 0:
-		said += ", for stays of " + Count(f.MinNights, "night") + " or more"
+		said += ", for stays of " + plural.Of(f.MinNights, "night") + " or more"
 	case f.MaxNights > 0:
-		said += ", for stays of up to " + Count(f.MaxNights, "night")
+		said += ", for stays of up to " + plural.Of(f.MaxNights, "night")
 	}
 	if f.NoticeDays > 0 {
-		said += ", if requested at least " + Count(f.NoticeDays, "day") + " in advance"
+		said += ", if requested at least " + plural.Of(f.NoticeDays, "day") + " in advance"
 	}
 	if f.GapDays > 0 {
-		said += ", with " + Count(f.GapDays, "day") + " between guests"
+		said += ", with " + plural.Of(f.GapDays, "day") + " between guests"
 	}
 	return said
 }

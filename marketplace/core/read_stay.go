@@ -28,7 +28,41 @@ func (b *Booking) Unheld() []Range {
 	return SubtractRanges(b.Noted.Nights, JoinRanges([]Range{b.Held}))
 }
 
-func (r StayReport) DiffersFrom(on Date) bool { return !r.By.IsZero() && r.On != on }
+func (r StayReport) differsFrom(on Date) bool { return !r.By.IsZero() && r.On != on }
+
+// DisputedArrival returns the report that contradicts an arrival which is counted as planned, if there is one.
+func (b *Booking) DisputedArrival() (StayReport, bool) {
+	return b.Reports.Came, b.Reports.Came.differsFrom(b.ArrivedOn) && b.DueToCome(b.ArrivedOn)
+}
+
+// DisputedDeparture is [Booking.DisputedArrival] for the departure.
+func (b *Booking) DisputedDeparture() (StayReport, bool) {
+	return b.Reports.Left, b.Reports.Left.differsFrom(b.LeftOn) && b.DueToLeave(b.LeftOn)
+}
+
+// ArrivalOverrules reports whether a device needs a note to record the booked first day, because a report would outlast
+// a plain record.
+func (b *Booking) ArrivalOverrules(on Date, by DeviceID) bool {
+	return b.DueToCome(on) && b.Reports.Came.outlasts(on, b.ArrivedOn, by)
+}
+
+// DepartureOverrules is [Booking.ArrivalOverrules] for the booked last day.
+func (b *Booking) DepartureOverrules(on Date, by DeviceID) bool {
+	return b.DueToLeave(on) && b.Reports.Left.outlasts(on, b.LeftOn, by)
+}
+
+func (r StayReport) outlasts(booked, counted Date, by DeviceID) bool {
+	return r.differsFrom(booked) && (booked == counted || r.Device != by)
+}
+
+// OnlyLeadsUndoEnd reports whether the guest's side recorded the end, so that the host cannot undo it.
+func (b *Booking) OnlyLeadsUndoEnd() bool { return b.Undo.ByLead }
+
+// UndoWasRefused reports whether the keeper could not hold the nights again.
+func (b *Booking) UndoWasRefused() bool { return b.Undo.Refused }
+
+// NoteWasUndone reports whether older versions still prefer an undone note to plain dates.
+func (b *Booking) NoteWasUndone() bool { return b.Undo.Noted }
 
 // undoPatience is how long an undoing waits for the keeper. By then the guest's lead has made other plans.
 const undoPatience = Instant(14 * 24 * 60 * 60)

@@ -13,17 +13,19 @@ func (b *Booking) AdultName(adult int, names []string) string {
 	return "Adult " + strconv.Itoa(adult)
 }
 
-// OpenChecks adds the readable sealed fields to the booking's checks.
-func (b *Booking) OpenChecks(open func(Ref) (map[Field]string, error)) error {
-	b.Checks = slices.Clone(b.Checks)
-	for i := range b.Checks {
-		fields, err := open(b.Checks[i].Ref)
+// WithChecksOpened returns a copy of the booking whose checks have their readable sealed fields.
+func (b *Booking) WithChecksOpened(open Opener) (*Booking, error) {
+	checks := slices.Clone(b.Checks)
+	for i := range checks {
+		fields, err := open(checks[i].Ref)
 		if err != nil {
-			return err
+			return nil, err
 		}
-		b.Checks[i].Permission = fields[FieldPermission]
+		checks[i].Permission = fields[FieldPermission]
 	}
-	return nil
+	opened := *b
+	opened.Checks = checks
+	return &opened, nil
 }
 
 // OldestCheck returns the earliest day among the checks that count; zero while an adult has none.

@@ -60,6 +60,12 @@ func (s *System) Disowned() []DeviceID {
 	return slices.SortedFunc(maps.Keys(s.Excluded), CompareDevices)
 }
 
+// IsDisowned reports whether a device is one of [System.Disowned].
+func (s *System) IsDisowned(id DeviceID) bool {
+	_, excluded := s.Excluded[id]
+	return excluded
+}
+
 // LogMemory gives access to a device's records of when it received other logs.
 type LogMemory struct {
 	Held  func(log DeviceID, at Instant) uint64      // how far it held a log by the minute of an instant
@@ -88,6 +94,9 @@ func (s *System) VouchedSeq(r *Removal, id DeviceID, next Ref, m LogMemory) uint
 	}
 	return m.Held(id, r.Since)
 }
+
+// Counted returns how much of a log already counts as written before the removal.
+func (r *Removal) Counted(id DeviceID) uint64 { return max(r.LastGood, r.Until[id], r.Held[id]) }
 
 // Removals returns the revocations and changes of roles in effect, in the order of their entries.
 func (s *System) Removals() []Removal { return slices.Clone(s.RemovalLog) }
@@ -135,22 +144,28 @@ func (s *System) ActorOf(device DeviceID) (a Actor, ok bool) {
 }
 
 // Known returns every device that membership entries name, including revoked ones, in no order.
-func (s *System) Known() []DeviceID { return slices.Collect(maps.Keys(DevicesInEither(s, s))) }
+func (s *System) Known() []DeviceID { return slices.Collect(maps.Keys(s.known())) }
 
-// DevicesInEither returns every device that either system names.
-func DevicesInEither(a, b *System) map[DeviceID]bool {
+func (s *System) known() map[DeviceID]bool {
 	all := map[DeviceID]bool{}
-	for _, s := range []*System{a, b} {
-		for id := range s.Devices {
-			all[id] = true
-		}
-		for id := range s.cuts {
-			all[id] = true
-		}
-		for id := range s.refused {
-			all[id] = true
-		}
+	for id := range s.Devices {
+		all[id] = true
 	}
+	for id := range s.cuts {
+		all[id] = true
+	}
+	for id := range s.refused {
+		all[id] = true
+	}
+	return all
+}
+
+// DevicesInEither returns every device that either system names, or could still admit.
+func DevicesInEither(a, b *System) map[DeviceID]bool {
+	all := a.known()
+	maps.Copy(all, b.known())
+	maps.Copy(all, a.Candidates)
+	maps.Copy(all, b.Candidates)
 	return all
 }
 

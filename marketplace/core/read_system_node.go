@@ -38,6 +38,28 @@ func (s *System) WasNamed(device DeviceID) bool {
 	return slices.ContainsFunc(s.NodesNamed, func(n NamedNode) bool { return n.Device == device })
 }
 
+// NamedFor returns the organisation that last named a device as its node.
+func (s *System) NamedFor(device DeviceID) (org string, named bool) {
+	for _, n := range slices.Backward(s.NodesNamed) {
+		if n.Device == device {
+			return n.Org, true
+		}
+	}
+	return "", false
+}
+
+// IsReadyNode reports whether a device has written [NodeReady].
+func (s *System) IsReadyNode(device DeviceID) bool { return slices.Contains(s.NodesReady, device) }
+
+// Announcement returns a node's latest announcement of its addresses.
+func (s *System) Announcement(device DeviceID) (Node, bool) {
+	i := slices.IndexFunc(s.NodesAnnounced, func(n Node) bool { return n.Device == device })
+	if i < 0 {
+		return Node{}, false
+	}
+	return s.NodesAnnounced[i], true
+}
+
 // AlwaysOnName is the member's name that is reserved for always-on computers. It is stored, so it must never change.
 const AlwaysOnName = "Always-on computer"
 

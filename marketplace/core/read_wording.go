@@ -3,8 +3,6 @@ package core
 import (
 	"cmp"
 	"strings"
-
-	"settle.example/settle/internal/plural"
 )
 
 var trailWords = func() *strings.Replacer {
@@ -72,6 +70,3 @@ func ReplacedWords(names string) string {
 	}
 	return strings.Join(all, ", ")
 }
-
-// Thousands formats a count with separators: 1,204.
-func Thousands(n int) string { return plural.Number(n) }

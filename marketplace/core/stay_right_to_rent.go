@@ -3,6 +3,8 @@ package core
 import (
 	"cmp"
 	"slices"
+
+	"settle.example/settle/internal/plural"
 )
 
 // RightToRentMisfiled withdraws a right to rent check that was recorded by mistake. It is attached to its room, so older
@@ -72,7 +74,7 @@ type RentCheck struct {
 	On         Date
 	By         ID // the host, or who recorded it for an agent or for a room without a host
 	Agent      bool
-	Permission string // see FieldPermission; empty in a fold, filled by OpenChecks
+	Permission string // see FieldPermission; empty in a fold, filled by WithChecksOpened
 
 	MovedIn Date // if the check was made for an earlier booking that this one continues
 }
@@ -92,7 +94,7 @@ func (f *roomFold) checkRightToRent(e *Entry, b *Booking, a Actor, fact *RightTo
 	}
 	if fact.Adults > 0 {
 		b.AdultsSaid = fact.Adults
-		b.step(e, a.Person, "noted "+Count(b.Adults(), "adult")+" as moving in")
+		b.step(e, a.Person, "noted "+plural.Of(b.Adults(), "adult")+" as moving in")
 	}
 	if fact.Adult == 0 {
 		return ""

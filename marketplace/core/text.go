@@ -1,10 +1,6 @@
 package core
 
-import (
-	"strings"
-
-	"settle.example/settle/internal/plural"
-)
+import "strings"
 
 // Excerpt shortens what someone typed, so that a message can quote it.
 func Excerpt(s string) string {
@@ -20,9 +16,6 @@ const (
 	MaxLine  = 400  // an address, a source
 	MaxProse = 4000 // a description, a note
 )
-
-// Count returns a number with its noun: 1 night, 28 nights.
-func Count(n int, noun string) string { return plural.Of(n, noun) }
 
 func LowerFirst(s string) string {
 	if s == "" {

@@ -17,7 +17,7 @@ func owedDevice(v command.View, b *core.Briefing, person core.ID, namesIn core.R
 	if b.OwedTo(replacement) {
 		return replacement, nil
 	}
-	if len(b.Devices) > 0 || !v.System().Reachable(person) {
+	if b.HasReachedDevice() || !v.System().Reachable(person) {
 		return core.DeviceID{}, nil
 	}
 	if leftOut, err := v.Index().LeavesOut(namesIn, person); err != nil || !leftOut {
@@ -85,7 +85,7 @@ func volunteerBriefsDue(v command.View, o *core.Offer) (due []core.Draft, err er
 			return nil, err
 		}
 		a, err := v.Arrival(p.Facts.Arrival)
-		unchanged := err == nil && a.Changes <= p.Brief.Changes && owed.IsZero()
+		unchanged := err == nil && p.IsBriefedOn(a) && owed.IsZero()
 		if core.CodeOf(err) == core.NotFound || unchanged && p.Facts.Lead == a.By {
 			continue
 		}

@@ -133,7 +133,7 @@ func handToNodeDue(v command.View, r *core.Room) []core.Draft {
 	if !due || r.State == core.RoomRetired || r.NeedsNewer {
 		return nil
 	}
-	return []core.Draft{{Subject: r.ID, Fact: &core.KeeperHanded{To: to, Ends: r.Kept.Opened, Last: r.Kept.Last}}}
+	return []core.Draft{{Subject: r.ID, Fact: r.Kept.Transfer(to)}}
 }
 
 // wayInDue drafts the address and access details for the guest's side if the acceptance lacked them. It does so again

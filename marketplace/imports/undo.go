@@ -266,8 +266,9 @@ func (u *undoing) offer(v command.View) ([]core.Draft, error) {
 		return nil, err
 	}
 	note := text[core.FieldOffers]
-	was.Facts.Capacity = was.Means
-	drafts, err := volunteers.ChangeOffer{Offer: u.id, Facts: was.Facts, Title: text[core.FieldTitle], Note: &note}.Decide(v)
+	facts := was.Facts
+	facts.Capacity = was.Means
+	drafts, err := volunteers.ChangeOffer{Offer: u.id, Facts: facts, Title: text[core.FieldTitle], Note: &note}.Decide(v)
 	return append(drafts, moved...), err
 }
 

@@ -120,7 +120,7 @@ func (d *Device) Write(drafts ...core.Draft) []core.Ref {
 	var refs []core.Ref
 	var entries []*core.Entry
 	for i, draft := range drafts {
-		e := &core.Entry{
+		e := core.Entry{
 			Ref:     core.Ref{Device: d.ID, Seq: view.heads[d.ID] + uint64(i) + 1},
 			Clock:   d.world.tick(view, i),
 			Subject: core.RecordOf(draft.Subject, draft.Fact),
@@ -130,8 +130,8 @@ func (d *Device) Write(drafts ...core.Draft) []core.Ref {
 			e.Subject = core.SubjectOf(e.Ref)
 		}
 		d.world.private[e.Ref] = draft.Private
-		d.world.written = append(d.world.written, Written{e, draft.Private, draft.DeleteAfter})
-		refs, entries = append(refs, e.Ref), append(entries, e)
+		d.world.written = append(d.world.written, Written{&e, draft.Private, draft.DeleteAfter})
+		refs, entries = append(refs, e.Ref), append(entries, &e)
 	}
 	if d.alone != nil {
 		d.kept = append(d.kept, entries...)

@@ -37,7 +37,7 @@ func (w *World) runDuties(d *Device, kept []core.ID) {
 // TakeTurns does what a store does by itself: it advances the searches for volunteers until nothing is due.
 func (d *Device) TakeTurns() {
 	d.world.tb.Helper()
-	for range 2 * match.MaxCallList {
+	for range 2 * core.MaxCallList {
 		people, _ := d.View().Index().Searching() // it never fails
 		due := make(match.Advance, len(people))
 		for i, id := range people {

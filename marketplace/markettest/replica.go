@@ -31,7 +31,7 @@ type replica struct {
 	heads    map[core.DeviceID]uint64
 	clock    core.Clock
 
-	offersBy, askedFor, described map[core.ID][]core.ID // see helpIndex
+	offersBy, askedFor, described map[core.ID][]core.ID // see memoryIndex
 
 	safety       map[command.SafetyList][]*core.Entry
 	safetyCaches map[safetyCacheKey]*sync.Map

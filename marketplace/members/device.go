@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 )
@@ -18,8 +19,7 @@ func LogHeldDrafts(s *core.System, next core.Ref, m core.LogMemory) []core.Draft
 			owned[p.ID] = append(owned[p.ID], id)
 		}
 	}
-	for i := range s.RemovalLog {
-		r := &s.RemovalLog[i]
+	for _, r := range s.Removals() {
 		if r.Dated.IsZero() {
 			continue
 		}
@@ -29,13 +29,13 @@ func LogHeldDrafts(s *core.System, next core.Ref, m core.LogMemory) []core.Draft
 		}
 		slices.SortFunc(of, core.CompareDevices)
 		for _, id := range of {
-			counts := max(r.LastGood, r.Until[id], r.Held[id])
+			counts := r.Counted(id)
 			if id == next.Device {
 				// It always says when it heard. Otherwise a witness with a slow clock would stretch the old
 				// organisation over work done for the new one, and so make that work void.
 				counts = 0
 			}
-			if seq := s.VouchedSeq(r, id, next, m); seq > counts {
+			if seq := s.VouchedSeq(&r, id, next, m); seq > counts {
 				drafts = append(drafts, core.Draft{Fact: &core.LogHeld{Answers: r.Dated, Device: id, Seq: seq}})
 			}
 		}
@@ -100,13 +100,13 @@ func (c RevokeDevice) Decide(v command.View) ([]core.Draft, error) {
 		}
 	}
 	if d.Revoked && d.LastGood <= last {
-		for _, r := range sys.RemovalLog {
+		for _, r := range sys.Removals() {
 			if r.Device == c.Device && r.LastGood == d.LastGood && !c.Since.IsZero() && c.Since != r.Since && actor.Manages() {
 				return []core.Draft{{Fact: &core.MemberDated{Of: r.Ref, Since: c.Since}}}, nil // only the date changes
 			}
 		}
 		return nil, core.Errorf(core.Refused, "That computer has already been removed. Settle has kept its earlier work (%s) "+
-			"and will not accept anything newer from it.", core.Count(int(d.LastGood), "saved change"))
+			"and will not accept anything newer from it.", plural.Of(int(d.LastGood), "saved change"))
 	}
 	drafts := []core.Draft{{Subject: sys.ID, Fact: &core.MemberRevokedV2{Device: c.Device, LastGood: last, Reason: c.Reason, Successors: successors}}}
 	if c.Device == actor.Device || c.LastGood != nil && c.Since.IsZero() {

@@ -176,8 +176,7 @@ func (c InvitePerson) anotherDevice(v command.View) ([]core.Draft, error) {
 func trustAgain(s *core.System, person core.ID, found bool) []core.Draft {
 	var drafts []core.Draft
 	lost := s.LostBy(person)
-	for i := range s.RemovalLog {
-		r := &s.RemovalLog[i]
+	for _, r := range s.Removals() {
 		if d := s.Devices[r.Device]; d != nil && d.Person == person && !r.Dated.IsZero() && !r.Trusted && (r.Reason != core.ReasonLost || found && r.Device == lost) {
 			drafts = append(drafts, core.Draft{Fact: &core.MemberDated{Of: r.Ref, Since: r.Since, Trusted: true}})
 		}
@@ -200,9 +199,8 @@ func (c ChooseInvitee) Decide(v command.View) ([]core.Draft, error) {
 			"computer the invitation was meant for. Ask one of them.")
 	}
 	i, ok := sys.InvitationUsedBy(c.Device)
-	_, disowned := sys.Excluded[c.Device]
 	switch {
-	case disowned:
+	case sys.IsDisowned(c.Device):
 		return []core.Draft{{Subject: sys.ID, Fact: &core.MemberUpheld{Device: c.Device}}}, nil
 	case !ok:
 		return nil, core.Errorf(core.NotFound, "That computer did not join with an invitation. Check the list of invitations.")

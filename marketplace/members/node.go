@@ -11,7 +11,7 @@ import (
 
 // NodeDuties returns the reply that a named node owes.
 func NodeDuties(v command.View, s *core.System) ([]core.Draft, error) {
-	if self := v.Actor().Device; !self.IsZero() && s.WasNamed(self) && !slices.Contains(s.NodesReady, self) {
+	if self := v.Actor().Device; !self.IsZero() && s.WasNamed(self) && !s.IsReadyNode(self) {
 		return []core.Draft{{Fact: &core.NodeReady{System: s.ID}}}, nil
 	}
 	return nil, nil
@@ -27,10 +27,8 @@ type NameNode struct {
 func (c NameNode) Decide(v command.View) ([]core.Draft, error) {
 	sys := v.System()
 	owner, member := sys.ActorOf(c.Device)
-	for _, n := range sys.NodesNamed {
-		if c.Stop && n.Device == c.Device {
-			owner.Org, member = n.Org, true
-		}
+	if org, named := sys.NamedFor(c.Device); named && c.Stop {
+		owner.Org, member = org, true
 	}
 	switch named := sys.NodeOf(owner.Org, core.DateOf(v.Now())).Device == c.Device; {
 	case !v.Actor().Roles.Has(core.RoleRegistrar):
@@ -98,10 +96,7 @@ func (c PlaceNode) Decide(v command.View) ([]core.Draft, error) {
 	if said == "" {
 		return nil, nil
 	}
-	for _, n := range v.System().NodesAnnounced {
-		if n.Device != v.Actor().Device || v.Now().Sub(n.At.Time()) > reannounceAfter {
-			continue
-		}
+	if n, announced := v.System().Announcement(v.Actor().Device); announced && v.Now().Sub(n.At.Time()) <= reannounceAfter {
 		if text, err := v.Text(n.Placed); err != nil || text[core.FieldAddress] == said {
 			return nil, err
 		}

@@ -13,10 +13,7 @@ import (
 func ChangedDevices(before, after *core.System) []core.DeviceID {
 	rules := !maps.EqualFunc(before.Orgs, after.Orgs, sameSuccession) || hasCapBeyond(before, after)
 	var changed []core.DeviceID
-	all := core.DevicesInEither(before, after)
-	maps.Copy(all, before.Candidates)
-	maps.Copy(all, after.Candidates)
-	for id := range all {
+	for id := range core.DevicesInEither(before, after) {
 		if rules || !before.JudgesAlike(after, id) {
 			changed = append(changed, id)
 		}

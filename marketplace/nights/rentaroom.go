@@ -7,6 +7,7 @@ import (
 	"sort"
 	"strings"
 
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/rooms"
@@ -50,7 +51,7 @@ func (y *HostYear) Notes(today core.Date) []string {
 		notes = append(notes, late)
 	}
 	if y.Unrecorded > 0 {
-		notes = append(notes, "These figures leave out "+core.Count(y.Unrecorded, "booked night")+", because nobody has recorded "+
+		notes = append(notes, "These figures leave out "+plural.Of(y.Unrecorded, "booked night")+", because nobody has recorded "+
 			"that the guest arrived. If they stayed, ask their recruitment lead to record the arrival.")
 	}
 	if y.Expected > y.Limit {
@@ -70,7 +71,7 @@ func (y *HostYear) Notes(today core.Date) []string {
 		notes = append(notes, fmt.Sprintf("You have earned %s for %s outside the Rent a Room scheme. "+
 			"You can expect this to reach %s in total. It counts as ordinary property income, because the room is not part "+
 			"of your main home.",
-			y.OtherEarned, core.Count(y.OtherNights, "night"), y.OtherExpected))
+			y.OtherEarned, plural.Of(y.OtherNights, "night"), y.OtherExpected))
 	}
 	if slices.ContainsFunc(y.PerBooking, func(b HostIncome) bool { return b.Booking.IsZero() }) {
 		notes = append(notes, "Imported stays come from your trust’s own list, so check their rent against your records. "+
@@ -282,9 +283,6 @@ func later(a, b core.Range) core.Range {
 	}
 	return a
 }
-
-// TaxYear returns the tax year that the date lies in.
-func TaxYear(d core.Date) core.Range { return command.TaxYearOf(d) }
 
 // yearName returns a tax year as people write it: 2026-27.
 func yearName(year core.Range) string {

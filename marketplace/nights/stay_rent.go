@@ -3,6 +3,7 @@ package nights
 import (
 	"strings"
 
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/core"
 )
 
@@ -76,7 +77,7 @@ func RentCalculation(sum string, nights int, week, amount core.Pence) string {
 	n := max(nights, -nights)
 	rent := core.Rent(week, n)
 	if n > 0 {
-		add(nights < 0, core.Count(n, "night")+" × "+week.String()+" ÷ 7")
+		add(nights < 0, plural.Of(n, "night")+" × "+week.String()+" ÷ 7")
 	}
 	if nights < 0 {
 		rent = -rent

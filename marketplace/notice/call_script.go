@@ -50,7 +50,7 @@ func (n *Notice) script(now core.Instant, addStay func(*Script)) Script {
 		s.add("Needs", strings.Join(n.Needs.Labels(), ", "), "")
 	}
 	n.addReminders(&s)
-	s.add("Contact", typed(n.Introduction.Lead), "")
+	s.add("Contact", CleanText(n.Introduction.Lead), "")
 	if n.Introduction.Unreadable {
 		s.add("For you", cannotReadGuest, "")
 	}
@@ -112,8 +112,8 @@ func (n *Notice) addGuests(s *Script) {
 		s.add("Job", n.Jobs(), "")
 	}
 	for _, g := range n.Introduction.Guests {
-		s.add(string(n.who()), typed(joinKnown(", ", g.Name, g.Phone, g.Email)), "")
-		s.add("Prefers", typed(g.ContactBy), "")
+		s.add(string(n.who()), CleanText(joinKnown(", ", g.Name, g.Phone, g.Email)), "")
+		s.add("Prefers", CleanText(g.ContactBy), "")
 		if g.People > 1 {
 			s.add("Travelling", plural.Count(g.People, "person", "people"), "")
 		}
@@ -121,8 +121,8 @@ func (n *Notice) addGuests(s *Script) {
 			g.Flight = cmp.Or(g.Flight, "Not known yet")
 		}
 		if !n.Lands.IsZero() && n.Room.IsZero() {
-			s.add("Flight", typed(g.Flight), "")
-			s.add("Terminal", typed(g.Terminal), "")
+			s.add("Flight", CleanText(g.Flight), "")
+			s.add("Terminal", CleanText(g.Terminal), "")
 		}
 	}
 }

@@ -10,6 +10,7 @@ import (
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/payment"
 )
 
 const kindContact = "contact_changed"
@@ -47,8 +48,8 @@ func ContactEmails(v command.View, person core.ID, began core.Instant, sent func
 		email.content.above = EmailBody{
 			{Text: greeting(names.ofPerson(person))},
 			{Heading: email.Subject},
-			{Text: fmt.Sprintf("%s changed your details in Settle on %s.", typed(cmp.Or(names.ofPerson(author.Person), "A colleague")), at)},
-			{Terms: []Row{{Label: "Changed", Value: strings.Join(changed, ", ")}}},
+			{Text: fmt.Sprintf("%s changed your details in Settle on %s.", CleanText(cmp.Or(names.ofPerson(author.Person), "A colleague")), at)},
+			{Terms: []payment.Row{{Label: "Changed", Value: strings.Join(changed, ", ")}}},
 			{Text: "If you asked for this, you do not need to do anything. If you did not, reply to this email or tell your trust's " +
 				"data protection officer."},
 		}

@@ -119,14 +119,11 @@ func (d Draft) Link() string {
 func (a *Agreement) Letter(subject, text string) Draft {
 	d := Draft{Who: a.Who()}
 	d.To, _ = command.CheckEmail(a.Email) // empty if it is not one address
-	body := Paragraphs(greeting(a.Name), text, typed(a.LeadName)+"\n"+typed(a.LeadOrgName))
+	body := Paragraphs(greeting(a.Name), text, CleanText(a.LeadName)+"\n"+CleanText(a.LeadOrgName))
 	d.Subject, body = practice(a.practice, subject, body)
 	d.Body = body.Text()
 	return d
 }
-
-// NeedsPasting reports whether a link from [Notice.Mailto] is without its text.
-func NeedsPasting(link string) bool { return email.NeedsPasting(link) }
 
 const agreementIsAttached = "Complete and sign the attached lodger agreement together."
 

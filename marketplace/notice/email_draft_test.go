@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"settle.example/settle/internal/email"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/core"
@@ -102,7 +103,7 @@ func TestALinkHasAllOfItsTextOrSaysSo(t *testing.T) {
 		link, text := newest(a).Mailto(asked)
 		expect.AtMost(t, len(link), 1999)
 		expect.Contains(t, text, "Reference")
-		expect.Equal(t, notice.NeedsPasting(link), !strings.Contains(link, "Reference"), words)
+		expect.Equal(t, email.NeedsPasting(link), !strings.Contains(link, "Reference"), words)
 	}
 }
 

@@ -19,15 +19,12 @@ type EmailBody []EmailPart
 type EmailPart struct {
 	Heading string
 	Text    string // it is the heading of any Steps
-	Terms   []Row
+	Terms   []payment.Row
 	Buttons []Button // the first is the main one
 	Steps   []string
 	Contact []string
 	Small   string
 }
-
-// Row is a labelled fact. Its Value is bold.
-type Row = payment.Row
 
 // Button starts an email.
 type Button struct{ Label, Link string }

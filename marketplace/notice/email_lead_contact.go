@@ -47,14 +47,14 @@ func (r *Recipient) leadContacts(v command.View) (all []string, _ error) {
 // howToReach is empty if there is no number to give.
 func (l leadAt) howToReach(v command.View, workPhone string) (string, error) {
 	names := nameReader{View: v}
-	name := typed(cmp.Or(names.ofPerson(l.person), "the recruitment lead"))
+	name := CleanText(cmp.Or(names.ofPerson(l.person), "the recruitment lead"))
 	text := ""
 	if workPhone = written.WithoutMistyped(workPhone); workPhone != "" {
-		text = "You can phone " + name + " on " + typed(workPhone) + "."
+		text = "You can phone " + name + " on " + CleanText(workPhone) + "."
 	}
 	urgent, err := OutOfHoursText(v, l.org)
 	if urgent != "" {
-		text += " Urgent or out of hours: " + typed(urgent)
+		text += " Urgent or out of hours: " + CleanText(urgent)
 	}
 	return strings.TrimSpace(text), cmp.Or(err, names.err)
 }

@@ -102,7 +102,7 @@ func (p Prompt) compose(usesSettle bool) EmailBody {
 func (p Prompt) Introducing(a *Agreement) Prompt {
 	if lines := a.guestLines(false); lines != nil {
 		if a.Going != "" {
-			lines = append(lines, "Going to: "+typed(a.Going))
+			lines = append(lines, "Going to: "+CleanText(a.Going))
 			p.advice = a.whereTheAddressIs()
 		}
 		p.namesGuest, p.who = true, p.who+"\n"+strings.Join(lines, "\n")

@@ -40,12 +40,12 @@ func (n Notice) Wordings() string {
 func (n *Notice) optionalLines() block {
 	b := block{"Can you help a colleague?"}
 	for _, g := range n.Introduction.Guests {
-		b.add("Guest’s name", typed(g.Name))
-		b.add("Flight number", typed(g.Flight))
-		b.add("Terminal", typed(g.Terminal))
+		b.add("Guest’s name", CleanText(g.Name))
+		b.add("Flight number", CleanText(g.Flight))
+		b.add("Terminal", CleanText(g.Terminal))
 	}
 	if n.Introduction.Lead != "" {
-		b.add("Lead’s phone", typed(n.Introduction.Lead))
+		b.add("Lead’s phone", CleanText(n.Introduction.Lead))
 	}
 	unchanged := *n.Agreement
 	unchanged.Changes = nil
@@ -57,7 +57,7 @@ func (n *Notice) optionalLines() block {
 		b.add("Type of help", n.Help.Label())
 		return append(b, agreeMeetingPoint, greetByName, n.whereTheAddressIs())
 	}
-	b.add("Room", typed(n.RoomTitle))
+	b.add("Room", CleanText(n.RoomTitle))
 	b.add("Dates", n.wholeStay(n.Dates))
 	if n.jobs != "" {
 		b.add("Guest’s job", n.jobs)

@@ -63,20 +63,20 @@ func rentHeading(s payment.Statement) (heading, next string) {
 func monthName(day core.Date) string { return day.Time().Format("January") }
 
 // settledRows explains a heading that is not the sum of the stays.
-func settledRows(s payment.Sums) []Row {
+func settledRows(s payment.Sums) []payment.Row {
 	switch {
 	case s.Paid < 0:
-		return []Row{{Label: "Already repaid", Value: payment.Pounds(-s.Paid)}}
+		return []payment.Row{{Label: "Already repaid", Value: payment.Pounds(-s.Paid)}}
 	case s.Paid > 0 && s.ToPay+s.ToRecover > 0:
-		return []Row{{Label: "Already paid", Value: payment.Pounds(s.Paid)}}
+		return []payment.Row{{Label: "Already paid", Value: payment.Pounds(s.Paid)}}
 	}
 	return nil
 }
 
-func statedRows(stay payment.StatedStay, isOneOfSeveral bool) []Row {
-	rows := []Row{{Label: "Guest", Value: typed(stay.Guest)}}
+func statedRows(stay payment.StatedStay, isOneOfSeveral bool) []payment.Row {
+	rows := []payment.Row{{Label: "Guest", Value: CleanText(stay.Guest)}}
 	if nights := stay.Nights; nights.Count > 0 {
-		row := Row{Label: "For", Value: plural.Of(nights.Count, "night") + ", " + firstToLast(nights.Span)}
+		row := payment.Row{Label: "For", Value: plural.Of(nights.Count, "night") + ", " + firstToLast(nights.Span)}
 		if stay.GuestPaysRest {
 			row.Label = "Trust pays for"
 		}
@@ -85,7 +85,7 @@ func statedRows(stay payment.StatedStay, isOneOfSeveral bool) []Row {
 		}
 		rows = append(rows, row)
 	} else if len(stay.Adjustments) == 0 {
-		rows = append(rows, Row{Label: "For", Value: "No nights in " + monthName(nights.Month)})
+		rows = append(rows, payment.Row{Label: "For", Value: "No nights in " + monthName(nights.Month)})
 	}
 	for _, change := range stay.Adjustments {
 		rows = append(rows, adjustmentRow(change))
@@ -97,10 +97,10 @@ func statedRows(stay payment.StatedStay, isOneOfSeveral bool) []Row {
 		label, when = "Booked until", "to return to your guest"
 	}
 	if !stay.Leaves.IsZero() {
-		rows = append(rows, Row{Label: label, Value: weekday(stay.Leaves)})
+		rows = append(rows, payment.Row{Label: label, Value: weekday(stay.Leaves)})
 	}
 	if stay.Deposit > 0 {
-		rows = append(rows, Row{Label: "Deposit", Value: payment.Pounds(stay.Deposit) + ",", Detail: when})
+		rows = append(rows, payment.Row{Label: "Deposit", Value: payment.Pounds(stay.Deposit) + ",", Detail: when})
 	}
 	return rows
 }
@@ -113,8 +113,8 @@ func firstToLast(nights core.Range) string {
 	return nights.From.Time().Format("2") + " to " + (nights.To - 1).DayAndMonth()
 }
 
-func adjustmentRow(change payment.StatedNights) Row {
-	row := Row{Label: "Adjustment", Value: payment.Pounds(change.Owed) + " more", Detail: "for " + monthName(change.Month)}
+func adjustmentRow(change payment.StatedNights) payment.Row {
+	row := payment.Row{Label: "Adjustment", Value: payment.Pounds(change.Owed) + " more", Detail: "for " + monthName(change.Month)}
 	if change.Owed < 0 {
 		row.Value, change.Count = payment.Pounds(-change.Owed)+" less", -change.Count
 	}

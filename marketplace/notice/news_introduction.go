@@ -167,7 +167,7 @@ func (a *Agreement) nameLabel() string { return string(a.who()) + "’s name" }
 func (a *Agreement) guestLines(byPhone bool) (all []string) {
 	add := func(label, value string) {
 		if value != "" {
-			all = append(all, label+": "+typed(value))
+			all = append(all, label+": "+CleanText(value))
 		}
 	}
 	for _, g := range a.Introduction.Guests {

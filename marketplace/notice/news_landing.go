@@ -59,7 +59,7 @@ func (a *Agreement) eachLanding(word func(at core.Instant, airport string) strin
 			who = "one guest"
 		}
 		if named := slices.IndexFunc(a.Introduction.Guests, func(g Guest) bool { return g.ID == l.Guest }); named >= 0 {
-			who = cmp.Or(typed(a.Introduction.Guests[named].Name), who)
+			who = cmp.Or(CleanText(a.Introduction.Guests[named].Name), who)
 		}
 		parts = append(parts, word(l.At, l.Airport)+" for "+who)
 	}
@@ -70,7 +70,7 @@ func (a *Agreement) landing() string {
 	return a.eachLanding(func(at core.Instant, airport string) string {
 		when := core.LandingWords(at, "2 January 2006")
 		if airport != "" {
-			when += " (" + typed(airport) + ")"
+			when += " (" + CleanText(airport) + ")"
 		}
 		if core.MayLackTime(at) {
 			when += ", time not known"

@@ -13,9 +13,9 @@ func (a *Agreement) hasLeadNews() bool {
 // newContact names the lead who has taken over.
 func (a *Agreement) newContact() string {
 	if a.LeadPhone == "" {
-		return typed(a.LeadName)
+		return CleanText(a.LeadName)
 	}
-	return typed(a.LeadName) + " on " + typed(a.LeadPhone)
+	return CleanText(a.LeadName) + " on " + CleanText(a.LeadPhone)
 }
 
 func (a *Agreement) leadWording() wording {

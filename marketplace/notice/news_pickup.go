@@ -104,8 +104,8 @@ func atAirport(at core.Instant, code string) string {
 	}
 	if ref, err := assets.Builtin(); err == nil {
 		if airport, known := ref.Airport(code); known {
-			return when + " at " + airport.Name + " (" + typed(code) + ")"
+			return when + " at " + airport.Name + " (" + CleanText(code) + ")"
 		}
 	}
-	return when + " at " + typed(code)
+	return when + " at " + CleanText(code)
 }

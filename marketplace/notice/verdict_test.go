@@ -13,7 +13,7 @@ import (
 // checkStates counts the constants in the source, so that a new state fails here until it has a row.
 func checkStates[S core.BookingState | core.ChangeState | core.PairingState](t *testing.T, file, name string) {
 	t.Helper()
-	source, err := os.ReadFile("../../../marketplace/" + file)
+	source, err := os.ReadFile("../core/" + file)
 	expect.NoError(t, err)
 	block := regexp.MustCompile(`(?s)\w+ ` + name + ` = iota\n.*?\n\)`).Find(source)
 	states := strings.Split(strings.TrimSuffix(string(block), "\n)"), "\n")
@@ -27,7 +27,7 @@ func checkStates[S core.BookingState | core.ChangeState | core.PairingState](t *
 }
 
 func TestEveryStateHasNewsOrASilence(t *testing.T) {
-	checkStates[core.BookingState](t, "core_codes.go", "BookingState")
-	checkStates[core.ChangeState](t, "core_booking.go", "ChangeState")
-	checkStates[core.PairingState](t, "core_codes.go", "PairingState")
+	checkStates[core.BookingState](t, "codes.go", "BookingState")
+	checkStates[core.ChangeState](t, "booking.go", "ChangeState")
+	checkStates[core.PairingState](t, "codes.go", "PairingState")
 }

@@ -18,8 +18,6 @@ import (
 // An email is not sealed, so this file uses only what every member's computer can read, and an
 // [Introduction]. A lead's own email also has their note. Subjects have no typed text.
 
-func typed(text string) string { return CleanText(text) }
-
 var (
 	twoNames = regexp.MustCompile(`^(\p{Lu}\p{Ll}[\p{L}'’-]*) \S+$`)
 	titled   = regexp.MustCompile(`^(Dr|Doctor|Mr|Mrs|Ms|Mx|Miss|Prof|Professor|Rev|Revd|Sister|Sr|Nurse) `)
@@ -29,7 +27,7 @@ func greeting(name string) string { return strings.TrimSpace("Hello "+GivenName(
 
 // GivenName returns the whole name unless it is plainly a given name and a family name.
 func GivenName(name string) string {
-	name = typed(name)
+	name = CleanText(name)
 	if parts := twoNames.FindStringSubmatch(name); parts != nil && !titled.MatchString(name) {
 		name = parts[1]
 	}
@@ -222,11 +220,11 @@ func (n *Notice) howToAnswer(how string, now core.Instant) string {
 }
 
 func (c *Chore) rightToRent() string {
-	return fmt.Sprintf(`Please check your guest's right to rent before they move into "%s" on %s. Ask %s`, typed(c.Title), c.By.Long(), howToCheck)
+	return fmt.Sprintf(`Please check your guest's right to rent before they move into "%s" on %s. Ask %s`, CleanText(c.Title), c.By.Long(), howToCheck)
 }
 
 func (c *Chore) paragraph() string {
-	title, by := `"`+typed(c.Title)+`"`, c.By.Long()
+	title, by := `"`+CleanText(c.Title)+`"`, c.By.Long()
 	switch c.Key.Kind {
 	case command.TaskReconfirm:
 		return fmt.Sprintf("Is your room %s still available? Please confirm before %s, or it will be hidden from searches.", title, by)

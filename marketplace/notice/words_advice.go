@@ -92,7 +92,7 @@ func (n *Notice) note() string {
 	if n.Key.Kind != command.TaskAnswerRequest && !n.AgreedWithoutLead() {
 		return ""
 	}
-	return typed(strings.TrimPrefix(strings.TrimPrefix(n.Note, bookings.JoinWords), bookings.TakeOverWords))
+	return CleanText(strings.TrimPrefix(strings.TrimPrefix(n.Note, bookings.JoinWords), bookings.TakeOverWords))
 }
 
 // AgreedWithoutLead reports whether a confirmed host has only heard from the node, without the lead's note.

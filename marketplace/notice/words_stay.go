@@ -28,10 +28,10 @@ func (a *Agreement) folded() *core.Booking {
 }
 
 // termRows puts the lines about who is coming among a host's dates and money.
-func (n *Notice) termRows(who block) []Row {
+func (n *Notice) termRows(who block) []payment.Row {
 	var first block
 	if !n.Room.IsZero() && !n.OnlyRoom {
-		first.add("Room", typed(n.RoomTitle))
+		first.add("Room", CleanText(n.RoomTitle))
 	}
 	switch {
 	case n.Room.IsZero():
@@ -56,7 +56,7 @@ func (n *Notice) termRows(who block) []Row {
 }
 
 // moneyRows gives each sum once. The weekly rent and when the trust pays are only repeated where they may be news.
-func (n *Notice) moneyRows(rows payment.Proposal) []Row {
+func (n *Notice) moneyRows(rows payment.Proposal) []payment.Row {
 	if n.Stay == nil {
 		return append(inLayout(rows.Rent, rows.Total, rows.Extra), n.payers(rows).rows()...)
 	}
@@ -90,7 +90,7 @@ func afterNights(detail string) string {
 	return detail[len(nights):]
 }
 
-func inLayout(rows ...payment.Row) (all []Row) {
+func inLayout(rows ...payment.Row) (all []payment.Row) {
 	for _, row := range rows {
 		if row != (payment.Row{}) {
 			all = append(all, row)
@@ -103,7 +103,7 @@ func (n *Notice) payers(rows payment.Proposal) (b block) {
 	if n.Stay != nil {
 		b.addRows(rows.Payers()...)
 	} else if n.Pays != "" && n.change == (Change{}) {
-		b.add("Who pays", typed(n.Pays))
+		b.add("Who pays", CleanText(n.Pays))
 	}
 	return b
 }

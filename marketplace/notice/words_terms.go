@@ -32,12 +32,12 @@ func (b *block) addRows(rows ...payment.Row) {
 const oldFlight, oldMeeting = "Old details for this person (do not use)", "Old date and time (now replaced)"
 
 // rows takes lines that [block.add] has labelled.
-func (b block) rows() (all []Row) {
+func (b block) rows() (all []payment.Row) {
 	for _, line := range b {
 		label, value, _ := strings.Cut(line, ": ")
-		row := Row{Label: label, Value: value}
+		row := payment.Row{Label: label, Value: value}
 		if label == oldFlight || label == oldMeeting {
-			row = Row{Label: label, Detail: value}
+			row = payment.Row{Label: label, Detail: value}
 		}
 		all = append(all, row)
 	}
@@ -47,7 +47,7 @@ func (b block) rows() (all []Row) {
 // signOff takes the lead's name, trust and phone number, any of which may be empty.
 func signOff(about core.ID, lead ...string) (b block) {
 	lead = slices.DeleteFunc(lead, func(part string) bool { return part == "" })
-	b.add("Recruitment lead", typed(strings.Join(lead, ", ")))
+	b.add("Recruitment lead", CleanText(strings.Join(lead, ", ")))
 	b.add("Reference", reference(about))
 	return b
 }
@@ -69,7 +69,7 @@ func (n *Notice) whoAndWhen(now core.Instant) (b block) {
 		b = append(b, n.guestLines(false)...)
 	}
 	if n.isOpenPickup() {
-		b.add("Going to", cmp.Or(typed(n.Going), "Ask the recruitment lead"))
+		b.add("Going to", cmp.Or(CleanText(n.Going), "Ask the recruitment lead"))
 	}
 	if start := n.start(now); start != "" {
 		b.add("Starts", start)
@@ -87,7 +87,7 @@ func (a *Agreement) whoToCall() block {
 	if a.Introduction.Lead == "" {
 		return nil
 	}
-	return block{"Questions? Call " + typed(a.Introduction.Lead) + "."}
+	return block{"Questions? Call " + CleanText(a.Introduction.Lead) + "."}
 }
 
 // onlyGuest is empty unless the introduction names exactly one person.
@@ -95,7 +95,7 @@ func (a *Agreement) onlyGuest() string {
 	if len(a.Introduction.Guests) != 1 {
 		return ""
 	}
-	return typed(a.Introduction.Guests[0].Name)
+	return CleanText(a.Introduction.Guests[0].Name)
 }
 
 // headline says who is coming and when. It is empty if the landing puts the day in doubt.

@@ -74,11 +74,11 @@ func (p *Pack) paysFrom() (first core.Date) {
 	return first
 }
 
-func (p *Pack) travelRows() []notice.Row {
+func (p *Pack) travelRows() []payment.Row {
 	if p.hasArrived() || !p.flies() {
 		return nil
 	}
-	meets := notice.Row{Label: "Meeting you"}
+	meets := payment.Row{Label: "Meeting you"}
 	meets.Value, meets.Detail = p.meeter()
 	switch driver, own := p.acceptedPickup(), &p.Arrival.Personal; {
 	case driver != nil:
@@ -96,15 +96,15 @@ func (p *Pack) travelRows() []notice.Row {
 	if meets.Detail != "" {
 		meets.Detail = "(" + fromAbroad(meets.Detail) + ")"
 	}
-	lands := notice.Row{Label: "You land", Value: core.LandingWords(p.Arrival.At, "2 January"), Detail: labelled("at ", p.airportName())}
-	return []notice.Row{lands, meets}
+	lands := payment.Row{Label: "You land", Value: core.LandingWords(p.Arrival.At, "2 January"), Detail: labelled("at ", p.airportName())}
+	return []payment.Row{lands, meets}
 }
 
 // bill has the same rows as the host's terms, but only the guest's own part of a shared room's rent.
 func (p *Pack) bill() (all notice.EmailBody) {
 	for _, s := range p.stays {
 		rows := s.pay.Rows(payment.ToGuest)
-		terms := []notice.Row{{Label: "Your room", Value: rows.Nights.String()}}
+		terms := []payment.Row{{Label: "Your room", Value: rows.Nights.String()}}
 		if rows.Guest != (payment.Row{}) {
 			terms = append(terms, rows.Rent)
 		} else if s.pay.Recorded() && !mayPayRent(s) {

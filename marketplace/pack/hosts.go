@@ -21,9 +21,9 @@ func (p *Pack) isHost(m core.TeamMember) bool {
 }
 
 func (p *Pack) hasHostsNumber(text string) bool {
-	return slices.ContainsFunc(phoneNumber.FindAllString(text, -1), func(number string) bool {
+	return slices.ContainsFunc(written.DialableNumber.FindAllString(text, -1), func(number string) bool {
 		return p.anyHome(func(s stay) bool {
-			return written.SameTelephone(number) == written.SameTelephone(phoneNumber.FindString(s.Phone))
+			return written.SameTelephone(number) == written.SameTelephone(written.DialableNumber.FindString(s.Phone))
 		})
 	})
 }

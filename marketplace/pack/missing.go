@@ -7,6 +7,7 @@ import (
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/notice"
 	"settle.example/settle/marketplace/report"
 )
 
@@ -116,7 +117,7 @@ func (p *Pack) missingWork() (all missingList) {
 }
 
 func (p *Pack) missingOutOfHours() (all missingList) {
-	all.addShared(p.outOfHours().Text == "", topicOutOfHours, "Out-of-hours number", "There is no out-of-hours phone "+
+	all.addShared(p.outOfHours().Text == "", notice.OutOfHoursTopic, "Out-of-hours number", "There is no out-of-hours phone "+
 		"number for "+p.Facts.OrgName+". Guests need one if they do not feel safe, and it cannot be their host’s. Add the full number to the pack text.")
 	return all
 }

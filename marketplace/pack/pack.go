@@ -27,9 +27,6 @@ import (
 	"settle.example/settle/marketplace/volunteers"
 )
 
-// SettingPhone is the key under which a computer keeps [Pack.Phone].
-const SettingPhone = command.SettingLeadPhone
-
 // Source is the queries that a pack is read from.
 type Source interface {
 	directory.Source
@@ -271,7 +268,7 @@ func (p *Pack) written(topic string) []command.Paragraph {
 	}
 	for i, w := range all {
 		all[i].Text = written.WithoutMistyped(w.Text)
-		if topic == "phone" && all[i].Text != w.Text && !phoneNumber.MatchString(all[i].Text) {
+		if topic == "phone" && all[i].Text != w.Text && !written.DialableNumber.MatchString(all[i].Text) {
 			return nil
 		}
 	}
@@ -401,7 +398,7 @@ type contact struct {
 	role string
 }
 
-func (c contact) hasPhone() bool { return phoneNumber.MatchString(c.Contact) }
+func (c contact) hasPhone() bool { return written.DialableNumber.MatchString(c.Contact) }
 
 // numbers returns who to call, a line each.
 func (p *Pack) numbers() (all []string) {

@@ -12,13 +12,13 @@ import (
 
 // CheckPhone refuses a [Pack.Phone] that an arrival could not dial. An empty one is allowed.
 func CheckPhone(text string) error {
-	if strings.TrimSpace(text) == "" || phoneNumber.MatchString(text) {
+	if strings.TrimSpace(text) == "" || written.DialableNumber.MatchString(text) {
 		return command.CheckNumbers("phone", text, "")
 	}
 	return core.Errorf(core.Invalid, "Enter a full phone number, like +44 7700 900123, or leave the box empty.")
 }
 
-// PhoneWarning says that the text kept under [SettingPhone] is not used. It is empty if [CheckPhone] allows the text.
+// PhoneWarning says that the text kept under [command.SettingLeadPhone] is not used. It is empty if [CheckPhone] allows the text.
 func PhoneWarning(text string) string {
 	if CheckPhone(text) == nil {
 		return ""
@@ -68,7 +68,7 @@ func (p *Pack) lead() core.TeamMember {
 // make it incomplete. own is true if the user can add the number by saving their contact details.
 func (p *Pack) LacksLeadPhone() (lacks, own bool) {
 	lead := p.Journey.Team[core.TeamLead]
-	if p.Arrival.Closed || lead.Name == "" || !p.canContact(lead) || phoneNumber.MatchString(p.leadContact()) ||
+	if p.Arrival.Closed || lead.Name == "" || !p.canContact(lead) || written.DialableNumber.MatchString(p.leadContact()) ||
 		p.userIsLead() && p.typedPhone() != "" {
 		return false, false
 	}

@@ -6,9 +6,11 @@ import (
 	"strings"
 	"time"
 
+	"settle.example/settle/internal/written"
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/notice"
 )
 
 // Sent returns the day on which a pack was last sent, or zero, and what has changed since.
@@ -44,7 +46,7 @@ func (p *Pack) otherChanges() string {
 	if p.Journey.Today <= p.Arrival.At.Date() {
 		then := p.asOf(sent)
 		add(slices.ContainsFunc(p.stays, func(s stay) bool { return p.householdChanged(&s, sent) }), "who lives in the home has changed")
-		add(then.writtenNumbers(topicOutOfHours) != p.writtenNumbers(topicOutOfHours), "the out-of-hours number has changed")
+		add(then.writtenNumbers(notice.OutOfHoursTopic) != p.writtenNumbers(notice.OutOfHoursTopic), "the out-of-hours number has changed")
 		corrected := slices.ContainsFunc(p.Journey.Team[:], func(m core.TeamMember) bool { return m.Corrected > sent })
 		add(corrected || p.leadPhoneSince > sent || step.By == p.me.Person && p.ownPhoneChanged(sent.Instant()) ||
 			then.writtenNumbers("phone") != p.writtenNumbers("phone"), "the number to call for help has changed")
@@ -81,7 +83,7 @@ func (p *Pack) asOf(then core.Clock) *Pack {
 // writtenNumbers returns the phone numbers in a topic's English text, so that rewording the text is not a change.
 func (p *Pack) writtenNumbers(topic string) string {
 	for _, owner := range []string{p.Arrival.Org, ""} {
-		if all := phoneNumber.FindAllString(p.Facts.Words.Current(owner, topic, command.English).Text, -1); all != nil {
+		if all := written.DialableNumber.FindAllString(p.Facts.Words.Current(owner, topic, command.English).Text, -1); all != nil {
 			return join(", ", all...)
 		}
 	}
@@ -144,7 +146,7 @@ func (p *Pack) details() [11]string {
 	team := &p.Journey.Team
 	return [...]string{
 		p.driverNumber(), p.taxi(), p.Arrival.Flight, p.Arrival.Terminal, p.Arrival.Site, p.leadPhone, team[core.TeamLead].Contact,
-		team[core.TeamPastoral].Contact, p.writtenNumbers(topicOutOfHours), p.writtenNumbers("phone"), p.Arrival.Personal.MeeterWords(),
+		team[core.TeamPastoral].Contact, p.writtenNumbers(notice.OutOfHoursTopic), p.writtenNumbers("phone"), p.Arrival.Personal.MeeterWords(),
 	}
 }
 

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"settle.example/settle/assets"
+	"settle.example/settle/internal/written"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/directory"
@@ -82,7 +83,7 @@ func (s *SupportPage) readOffered(ctx context.Context, from SupportSource) error
 
 // Check refuses a page that gives no way to reach the team.
 func (s *SupportPage) Check() error {
-	hasPhone := slices.ContainsFunc(s.guide.written("phone"), func(p command.Paragraph) bool { return phoneNumber.MatchString(p.Text) })
+	hasPhone := slices.ContainsFunc(s.guide.written("phone"), func(p command.Paragraph) bool { return written.DialableNumber.MatchString(p.Text) })
 	if s.Mailbox != "" || hasPhone {
 		return nil
 	}

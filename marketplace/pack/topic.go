@@ -5,6 +5,7 @@ import (
 
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/notice"
 	"settle.example/settle/marketplace/rooms"
 )
 
@@ -47,7 +48,7 @@ const (
 // Topics is all of them, in the order of the pack. Those that are not printed in it come last.
 var Topics = []Topic{
 	{Key: "welcome", Page: pageDay, Heading: "A message from your trust", Hint: "Write a short welcome message of 2 or 3 lines."},
-	{Key: topicOutOfHours, Page: pageDay, Heading: "Out-of-hours number", Hint: "Enter a phone number that is answered at " +
+	{Key: notice.OutOfHoursTopic, Page: pageDay, Heading: "Out-of-hours number", Hint: "Enter a phone number that is answered at " +
 		"night and at weekends, and say who answers it. Include +44. Packs are incomplete without this number."},
 	{Key: topicMailbox, Page: pageDay, Heading: "Your team’s mailbox", Hint: "Enter the email address that arrivals write to " +
 		"from the buttons in the web page. Use the mailbox that you import replies from. Enter it in English, for your own trust."},

@@ -12,13 +12,9 @@ import (
 	"settle.example/settle/marketplace/report"
 )
 
-const topicOutOfHours = notice.OutOfHoursTopic
-
-var phoneNumber = written.DialableNumber
-
 // Warning says why packs will not use a text that was written for this topic. It is empty if they will.
 func (t Topic) Warning(text string) string {
-	if t.Key != topicOutOfHours || text == "" || phoneNumber.MatchString(written.WithoutMistyped(text)) {
+	if t.Key != notice.OutOfHoursTopic || text == "" || written.DialableNumber.MatchString(written.WithoutMistyped(text)) {
 		return ""
 	}
 	return "Packs will not use this text, because it does not include a full phone number. " +
@@ -29,14 +25,14 @@ func (t Topic) Warning(text string) string {
 // is empty. A translation that is older than the English is passed over, because the number may have changed.
 func (p *Pack) outOfHours() command.Paragraph {
 	for _, owner := range []string{p.Arrival.Org, ""} {
-		english := p.Facts.Words.Current(owner, topicOutOfHours, command.English)
-		translated := p.Facts.Words.Current(owner, topicOutOfHours, p.language())
+		english := p.Facts.Words.Current(owner, notice.OutOfHoursTopic, command.English)
+		translated := p.Facts.Words.Current(owner, notice.OutOfHoursTopic, p.language())
 		english.Text, translated.Text = written.WithoutMistyped(english.Text), written.WithoutMistyped(translated.Text)
 		switch {
 		case p.hasHostsNumber(english.Text + "\n" + translated.Text):
-		case translated.Clock >= english.Clock && phoneNumber.MatchString(translated.Text):
+		case translated.Clock >= english.Clock && written.DialableNumber.MatchString(translated.Text):
 			return translated
-		case phoneNumber.MatchString(english.Text):
+		case written.DialableNumber.MatchString(english.Text):
 			return english
 		}
 	}
@@ -103,7 +99,7 @@ func (p *Pack) hasUKOnlyNumber() bool {
 		all = append(all, s.Phone)
 	}
 	return slices.ContainsFunc(all, func(text string) bool {
-		number := phoneNumber.FindString(text)
+		number := written.DialableNumber.FindString(text)
 		return number != "" && number[0] != '+'
 	})
 }

@@ -5,10 +5,9 @@ import (
 	"strings"
 
 	"settle.example/settle/internal/written"
+	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/rooms/giveaway"
 )
-
-const removed = giveaway.Removed
 
 // webAddress is fine in a listing, but a guest cannot be sent one that nobody has checked.
 var webAddress = regexp.MustCompile(`(?i:\bhttps?://|\bwww\.)\S+`)
@@ -18,12 +17,12 @@ var webAddress = regexp.MustCompile(`(?i:\bhttps?://|\bwww\.)\S+`)
 func (s *stay) withoutContacts(text string) string {
 	listed := giveaway.Known{Address: s.room.Address, DoorNotes: s.room.DoorNotes}
 	text, _ = giveaway.Hide(text, true, listed, giveaway.Known{Address: s.Address, DoorNotes: s.DoorNotes})
-	text = phoneNumber.ReplaceAllLiteralString(webAddress.ReplaceAllLiteralString(text, removed), removed)
+	text = written.DialableNumber.ReplaceAllLiteralString(webAddress.ReplaceAllLiteralString(text, guests.RemovedMark), guests.RemovedMark)
 	given, family := written.Person(s.HostName)
 	if given == "" || family == "" {
 		return text
 	}
 	text = strings.ReplaceAll(text, s.HostName, firstName(s.HostName, ""))
 	familyName := regexp.MustCompile(`(^|\PL)` + regexp.QuoteMeta(strings.ToValidUTF8(family, "")) + `(\PL|$)`)
-	return familyName.ReplaceAllString(text, "${1}"+removed+"${2}")
+	return familyName.ReplaceAllString(text, "${1}"+guests.RemovedMark+"${2}")
 }

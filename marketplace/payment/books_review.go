@@ -8,7 +8,7 @@ import (
 	"settle.example/settle/marketplace/core"
 )
 
-// Review returns every month that has rent, and the [Books.Changes]. A reader with hidden nights gets neither.
+// Review returns every month that has rent, and each [Change]. A reader with hidden nights gets neither.
 func (b *Books) Review() (Months, []Change) {
 	months, changes, _ := b.ReviewWithEstimate()
 	return months, changes

@@ -60,17 +60,10 @@ func GuaranteesReport(all []Guarantee, ref *assets.Reference, now time.Time) rep
 	for _, g := range all {
 		table.Rows = append(table.Rows, []report.Cell{
 			report.Text(g.Name), report.Text(ref.OrganisationName(g.Home.Org)), report.Text(g.Home.Guarantor.Label()),
-			dateOrBlank(g.Home.From), dateOrBlank(g.Left),
+			dateCell(g.Home.From), dateCell(g.Left),
 		})
 	}
 	return report.Report{Title: "Guarantees", Made: now, Sections: []report.Section{{Heading: "Guarantees", Table: table}}}
-}
-
-func dateOrBlank(day core.Date) report.Cell {
-	if day.IsZero() {
-		return report.Text("")
-	}
-	return report.Date(day.Time())
 }
 
 // GuaranteesWriter writes the report as a workbook if the file's name asks for one, and otherwise as CSV.

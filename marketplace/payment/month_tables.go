@@ -71,7 +71,7 @@ func (m *Month) hostTable() *report.Table {
 	t := m.newTable([]string{"Host", "Host’s organisation", "Rooms"}, report.Column{Title: "Calculation"})
 	notes := m.addFinanceColumns(t)
 	const nightsColumn = 3
-	theNights := 0
+	totalNights := 0
 	for rows := m.tableRows(); len(rows) > 0; {
 		first := rows[0]
 		var joined []tableRow
@@ -95,12 +95,12 @@ func (m *Month) hostTable() *report.Table {
 			owed += ". Booked: "
 		}
 		host.Nights = roomNights(slept)
-		theNights += host.Nights
+		totalNights += host.Nights
 		cells := host.cells(report.Text(host.Name), report.Text(host.Org), report.Text(host.Rooms()))
 		cells = append(cells, report.Text(owed+booked), report.Text(first.label()), dateCell(first.Exported))
 		t.Rows = append(t.Rows, append(cells, m.financeCells(notes, joined...)...))
 	}
-	t.Total[nightsColumn] = report.Int(int64(theNights))
+	t.Total[nightsColumn] = report.Int(int64(totalNights))
 	return t
 }
 

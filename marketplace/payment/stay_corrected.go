@@ -9,11 +9,11 @@ import (
 )
 
 // Corrected returns the stay as it would be with a booking's rents, other nights and any terms among some drafts.
-func (s Stay) Corrected(b *core.Booking, theNights core.Range, drafts []core.Draft) Stay {
-	if s.days = bookings.StayDaysOf(b.WithDues(s.dues)); s.days.Paid.From != theNights.From {
-		s.days.Paid, s.days.MovesIn, s.days.Undecided = theNights, theNights.From, false
+func (s Stay) Corrected(b *core.Booking, dates core.Range, drafts []core.Draft) Stay {
+	if s.days = bookings.StayDaysOf(b.WithDues(s.dues)); s.days.Paid.From != dates.From {
+		s.days.Paid, s.days.MovesIn, s.days.Undecided = dates, dates.From, false
 	}
-	s.nights, s.priced = theNights, nights.Stay{Week: b.Week, Earlier: b.Earlier, Began: theNights.From}
+	s.nights, s.priced = dates, nights.Stay{Week: b.Week, Earlier: b.Earlier, Began: dates.From}
 	for _, d := range drafts {
 		switch d.Fact.(type) {
 		case *core.PaymentSet, *core.TermsCarried:

@@ -198,12 +198,12 @@ func (s Stay) part(routes route) (p Part) {
 
 // paid returns what is paid by some routes for some nights, divided where the weekly amount changes. It shares out
 // running totals, so that guests, payers and months add up to the penny.
-func (s Stay) paid(routes route, priced nights.Stay, theNights core.Range) (all []nights.AtRent) {
+func (s Stay) paid(routes route, priced nights.Stay, dates core.Range) (all []nights.AtRent) {
 	rentBefore := func(night core.Date) core.Pence {
 		priced.Paid = core.Range{From: priced.Began, To: night}
 		return priced.Rent()
 	}
-	for _, at := range priced.ByRent(theNights) {
+	for _, at := range priced.ByRent(dates) {
 		for rest := at.Nights; rest.Nights() > 0; {
 			run, present := s.unchanged(rest)
 			next, place := nights.AtRent{Nights: run}, present

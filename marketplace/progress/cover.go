@@ -10,6 +10,7 @@ import (
 	"settle.example/settle/marketplace/arrivals/support"
 	"settle.example/settle/marketplace/computer"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/nights"
 	"settle.example/settle/marketplace/privacy/visibility"
 	"settle.example/settle/marketplace/report"
 	"settle.example/settle/marketplace/volunteers"
@@ -255,14 +256,14 @@ func (c *Cover) hasUnknown() bool {
 func (c *Cover) supportSections() []report.Section {
 	orgs := slices.DeleteFunc(slices.Clone(c.Orgs), func(org string) bool { return c.arrivals[org] == 0 })
 	if len(orgs) == 0 {
-		return proseSection(supportHeading, "No arrivals have been recorded for the period "+periodWords(c.Landed)+".")
+		return proseSection(supportHeading, "No arrivals have been recorded for the period "+nights.PeriodWords(c.Landed)+".")
 	}
 	rows := []comparison{{"Arrivals", c.Arrivals}}
 	for _, step := range CoverSteps {
 		rows = append(rows, comparison{step.Label, func(org string) report.Cell { return c.Share(org, step.Key).Cell() }})
 	}
 	intro := proseSection(supportHeading, append([]string{"These figures are for people who arrived in the period " +
-		periodWords(c.Landed) + ". A bed, pickup or buddy counts here once it is arranged, even if it was not received."}, c.ranking()...)...)
+		nights.PeriodWords(c.Landed) + ". A bed, pickup or buddy counts here once it is arranged, even if it was not received."}, c.ranking()...)...)
 	if c.hasUnknown() {
 		intro[0].Paragraphs = append(intro[0].Paragraphs, unknownPickups)
 	}

@@ -11,6 +11,7 @@ import (
 	"settle.example/settle/marketplace/arrivals/support"
 	"settle.example/settle/marketplace/bookings/cohort"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/nights"
 	"settle.example/settle/marketplace/report"
 )
 
@@ -116,7 +117,7 @@ func (b *paper) read(ctx context.Context, wanted PaperPeriod) (err error) {
 }
 
 func (b *paper) assemble(front []report.Section, topics []topic) report.Report {
-	r := b.titled("Board paper: support for international staff", periodWords(b.periods.now.Range))
+	r := b.titled("Board paper: support for international staff", nights.PeriodWords(b.periods.now.Range))
 	r.Sections, r.Front = front, len(front)
 	for _, t := range topics {
 		r.Sections = append(r.Sections, t.sections...)

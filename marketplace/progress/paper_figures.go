@@ -75,7 +75,7 @@ func (b *paper) keyFigures() []report.Section {
 		b.dropEmptyPrevious(t, 2)
 		var intro string
 		if b.hasPrevious() {
-			intro = "The previous period is " + periodWords(previous.Range) + "."
+			intro = "The previous period is " + nights.PeriodWords(previous.Range) + "."
 		}
 		if slices.Contains(slices.Concat(t.Rows...), report.Suppressed()) {
 			intro += " A star (*) protects someone’s privacy."

@@ -5,7 +5,6 @@ import (
 	"strings"
 
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/nights"
 	"settle.example/settle/marketplace/report"
 )
 
@@ -91,8 +90,6 @@ func proseSection(heading string, paragraphs ...string) []report.Section {
 func monthsBefore(end core.Date, months int) core.Range {
 	return core.Range{From: core.NewDate(end.Time().AddDate(0, -months, 0).Date()), To: end}
 }
-
-func periodWords(r core.Range) string { return nights.PeriodWords(r) }
 
 const maxMonths = 36
 

@@ -46,16 +46,16 @@ func (l Ledger) NightsIn(supply string) Cell {
 
 // InStaffHomes is [Ledger.NightsIn] for a figure that is read alone. Stays with no recorded room may also have been in staff homes.
 func (l Ledger) InStaffHomes() Cell {
-	theNights := l.NightsIn(core.SupplyHome.String())
+	known := l.NightsIn(core.SupplyHome.String())
 	switch {
-	case theNights == Suppressed():
+	case known == Suppressed():
 		return l.fewestInStaffHomes()
 	case l.NightsIn(nights.SupplyNotRecorded) == Int(0):
-		return theNights
-	case theNights == Int(0):
+		return known
+	case known == Int(0):
 		return Text(NotKnown)
 	}
-	return Text("At least " + theNights.String())
+	return Text("At least " + known.String())
 }
 
 // fewestInStaffHomes gives a minimum for nights that are only hidden because they would reveal a small remainder. It stays

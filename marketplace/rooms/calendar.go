@@ -1,6 +1,7 @@
 package rooms
 
 import (
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 )
@@ -129,7 +130,7 @@ func checkRanges(ranges []core.Range) error {
 	}
 	if len(ranges) > core.MaxRanges {
 		return core.Errorf(core.Invalid, "You can only change 2,000 date ranges at a time, and you entered %s. "+
-			"Split them into smaller groups.", core.Thousands(len(ranges))).On("dates")
+			"Split them into smaller groups.", plural.Number(len(ranges))).On("dates")
 	}
 	for _, r := range ranges {
 		if err := CheckDates(r); err != nil {
@@ -147,7 +148,7 @@ func CheckDates(r core.Range) error {
 	case r.To <= r.From:
 		return core.Errorf(core.Invalid, "The leaving date (%s) must be after the first night (%s).", r.To.Long(), r.From.Long()).On("dates")
 	case !r.Valid():
-		return core.Errorf(core.Invalid, "You can choose up to 1,200 nights at a time. The dates you entered (%s) cover %s nights.", r, core.Thousands(r.Nights())).On("dates")
+		return core.Errorf(core.Invalid, "You can choose up to 1,200 nights at a time. The dates you entered (%s) cover %s nights.", r, plural.Number(r.Nights())).On("dates")
 	}
 	return nil
 }

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 )
@@ -59,7 +60,7 @@ func CapBasis(c *core.Cap, area string, in core.Included) string {
 	a := c.Areas[area]
 	source := cmp.Or(AverageOrigin(a), "entered by your coordinator for the rent cap from "+c.From.Long())
 	if a.Sample > 0 && (a.Base == 0 || fromAllowance(a)) { // otherwise it only counts the rents behind the factor
-		source += ", based on " + core.Count(a.Sample, "rent")
+		source += ", based on " + plural.Of(a.Sample, "rent")
 	}
 	sum := c.Services.For(in)
 	if with := strings.Join((in & PricedServices).Names(), " and "); sum > 0 {

@@ -1,6 +1,7 @@
 package rooms
 
 import (
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 )
@@ -37,7 +38,7 @@ func checkInstantRules(f *core.RoomRules, r *core.Room) error {
 	case !f.On:
 		return nil
 	case f.MinNights < 0 || f.MinNights > core.MaxNights || f.MaxNights < 0 || f.MaxNights > core.MaxNights:
-		return core.Errorf(core.Invalid, "Enter a number of nights from 1 to %s, or leave it empty.", core.Thousands(core.MaxNights)).On("nights")
+		return core.Errorf(core.Invalid, "Enter a number of nights from 1 to %s, or leave it empty.", plural.Number(core.MaxNights)).On("nights")
 	case f.MaxNights > 0 && f.MinNights > f.MaxNights:
 		return core.Errorf(core.Invalid, "The minimum number of nights (%d) cannot be more than the maximum (%d). Change one of them.", f.MinNights, f.MaxNights).On("nights")
 	case f.NoticeDays < 0 || f.NoticeDays > core.MaxNoticeDays:
@@ -47,10 +48,10 @@ func checkInstantRules(f *core.RoomRules, r *core.Room) error {
 	case f.For > core.InstantAny:
 		return core.Errorf(core.Invalid, "Select which guests to accept automatically.").On("for")
 	case f.MaxNights > 0 && f.MaxNights < r.Facts.MinNights:
-		return core.Errorf(core.Invalid, "This room’s minimum stay is %s, so no request would be accepted automatically. Enter a longer stay.", core.Count(r.Facts.MinNights, "night")).On("nights")
+		return core.Errorf(core.Invalid, "This room’s minimum stay is %s, so no request would be accepted automatically. Enter a longer stay.", plural.Of(r.Facts.MinNights, "night")).On("nights")
 	case r.Facts.MaxNights > 0 && f.MinNights > r.Facts.MaxNights:
 		return core.Errorf(core.Invalid, "This room’s maximum stay is %s, so no request would be accepted automatically. "+
-			"Enter a shorter stay.", core.Count(r.Facts.MaxNights, "night")).On("nights")
+			"Enter a shorter stay.", plural.Of(r.Facts.MaxNights, "night")).On("nights")
 	}
 	return nil
 }

@@ -39,7 +39,7 @@ func (c HandKeeper) Decide(v command.View) ([]core.Draft, error) {
 	if to.Person != actor.Person && !sys.Belongs(to, r.Facts.HostOrg, core.DateOf(v.Now())) {
 		return nil, core.Errorf(core.Refused, "Transfer the calendar to another of your computers, or to an always-on computer at %s.", command.OrgLabel(r.Facts.HostOrg))
 	}
-	return []core.Draft{{Subject: r.ID, Fact: &core.KeeperHanded{To: c.To, Ends: r.Kept.Opened, Last: r.Kept.Last}}}, nil
+	return []core.Draft{{Subject: r.ID, Fact: r.Kept.Transfer(c.To)}}, nil
 }
 
 // TakeKeeper lets a registrar give a calendar whose keeper is lost to another device. A lead at the host's trust, or a

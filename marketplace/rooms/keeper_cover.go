@@ -30,7 +30,7 @@ func keepingOf(v command.View, r *core.Room) Keeping {
 // who has become its host since.
 func (k Keeping) coverable(v command.View) bool {
 	sys := v.System()
-	if !k.FirstOwner.KeptByColleague(sys, k.Keeper) {
+	if !k.IsKeptByColleague(sys) {
 		return false
 	}
 	merges, err := v.Index().Merges()
@@ -39,12 +39,12 @@ func (k Keeping) coverable(v command.View) bool {
 
 func (k Keeping) mayCover(v command.View) bool {
 	sys, me, today := v.System(), v.Actor(), core.DateOf(v.Now())
-	return sys.ActsFor(me, k.Org, today) && sys.ActsFor(me, k.FirstOwner.Org, today) && k.coverable(v)
+	return sys.ActsFor(me, k.Org, today) && sys.ActsFor(me, k.FirstOrg(), today) && k.coverable(v)
 }
 
 // whoCovers names the colleagues to ask. If a volunteer has changed trust, only coordinators act for both.
 func (k Keeping) whoCovers(v command.View) string {
-	if k.Org != k.FirstOwner.Org {
+	if k.Org != k.FirstOrg() {
 		return "a coordinator"
 	}
 	return LeadsToAsk(v, k.Org)
@@ -53,7 +53,7 @@ func (k Keeping) whoCovers(v command.View) string {
 // TakeOver returns the transfer to a device, or to this one if that is zero. It is a cover unless a registrar makes it.
 func (k Keeping) TakeOver(v command.View, to core.DeviceID, what string) (transfer core.KeeperHanded, isCover bool, err error) {
 	me := v.Actor()
-	transfer = core.KeeperHanded{To: cmp.Or(to, me.Device), Ends: k.Opened, Last: k.Last}
+	transfer = *k.Transfer(cmp.Or(to, me.Device))
 	isCover = !me.Roles.Has(core.RoleRegistrar)
 	switch {
 	case isCover && (transfer.To != me.Device || !k.coverable(v)):

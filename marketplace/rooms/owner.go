@@ -76,7 +76,7 @@ func OwnRoomDue(v command.View, r *core.Room) ([]core.Draft, error) {
 		r.State == core.RoomRetired || r.State == core.RoomSuspended || r.NeedsNewer {
 		return nil, nil
 	}
-	if joined, err := joinedAt(v); err != nil || joined < r.OwnerNamed {
+	if joined, err := joinedAt(v); err != nil || r.OwnerNamedAfter(joined) {
 		return nil, err
 	}
 	due, err := ClaimRoom{Room: r.ID, Home: r.Facts.Home}.Decide(command.DryRun{v})
@@ -150,7 +150,7 @@ func (c ClaimRoom) Decide(v command.View) ([]core.Draft, error) {
 	}
 	sys, actor, today := v.System(), v.Actor(), core.DateOf(v.Now())
 	switch {
-	case !r.Owner.IsZero() && r.Owner == actor.Person && r.Facts.Host == r.Owner: // see ownRoomDue
+	case !r.Owner.IsZero() && r.Owner == actor.Person && r.Facts.Host == r.Owner: // see [OwnRoomDue]
 		if c.Home.IsZero() || c.Home == r.Facts.Home {
 			return nil, nil
 		}

@@ -13,15 +13,15 @@ import (
 const unhappyDays = 60
 
 // HostsLatest returns the host's latest answer to each question.
-func (f Feedback) HostsLatest() GivenAnswers { return f.latest(theHost) }
+func (f Feedback) HostsLatest() GivenAnswers { return f.latest(hostSpeaker) }
 
-// theHost is the speaker of a host's answers.
-var theHost core.ID
+// hostSpeaker is the speaker of a host's answers.
+var hostSpeaker core.ID
 
 // speaker tells apart the people who answer about one booking.
 func (c Answers) speaker() core.ID {
 	if c.From == core.SideHost {
-		return theHost
+		return hostSpeaker
 	}
 	return c.Guest
 }
@@ -127,7 +127,7 @@ func (d *desk) complaints() (all []complaint) {
 			continue
 		}
 		f, org := d.feedback(r, b), d.guestOrg(b.Facts.GuestOrg, b.Facts.People[0])
-		for _, speaker := range append(ids(b.Facts.People...), theHost) {
+		for _, speaker := range append(ids(b.Facts.People...), hostSpeaker) {
 			if said := f.latest(speaker); !f.openComplaint(speaker).IsZero() && d.isRecent(said.At) {
 				all = append(all, complaint{said, r.ID, r.HostPerson(), org})
 			}

@@ -99,20 +99,16 @@ func computersOf(sys *core.System, wanted func(core.Actor) bool) (all []core.Dev
 	return all
 }
 
-func isLeadOrCoordinator(a core.Actor) bool {
-	return a.Roles.Has(core.RoleLead | core.RoleCoordinator)
-}
-
 // wasStaff matters because a former lead still sees the requests that they made.
 func wasStaff(p *core.Person) bool {
-	return slices.ContainsFunc(p.Terms, func(t core.Term) bool { return isLeadOrCoordinator(core.Actor{Roles: t.Roles}) })
+	return slices.ContainsFunc(p.Terms, func(t core.Term) bool { return isStaff(core.Actor{Roles: t.Roles}) })
 }
 
 // NeededBy returns the computers that cannot read the stop but must apply the order. Each one is another place where the
 // stop could be found, so the people's own computers are left out until there is something to hide or refuse there.
 func (o *KeptAwayOrder) NeededBy(sys *core.System, today core.Date, ties []command.Tie, changed bool) []core.DeviceID {
 	// A lead has the leads' key, and may be the contact whom the guest's helpers are given.
-	coversLead := len(computersOf(sys, func(a core.Actor) bool { return o.Keeps(a) && isLeadOrCoordinator(a) })) > 0 ||
+	coversLead := len(computersOf(sys, func(a core.Actor) bool { return o.Keeps(a) && isStaff(a) })) > 0 ||
 		slices.ContainsFunc(o.People, func(id core.ID) bool {
 			return !sys.HasLeft(id, core.RoleLead|core.RoleCoordinator) && sys.Persons[id] != nil
 		})
@@ -134,10 +130,10 @@ func (o *KeptAwayOrder) NeededBy(sys *core.System, today core.Date, ties []comma
 	}
 	return computersOf(sys, func(a core.Actor) bool {
 		if o.Keeps(a) {
-			return mayGrow || changed && (getsNews || isLeadOrCoordinator(a) || wasStaff(sys.Persons[a.Person]))
+			return mayGrow || changed && (getsNews || isStaff(a) || wasStaff(sys.Persons[a.Person]))
 		}
 		// They can still write about an agreement that has ended.
 		writesToLeads := slices.ContainsFunc(ties, func(t command.Tie) bool { return t.Person == a.Person })
-		return !isLeadOrCoordinator(a) && (slices.Contains(nodes, a.Device) || slices.Contains(expecting, a.Person) || coversLead && writesToLeads)
+		return !isStaff(a) && (slices.Contains(nodes, a.Device) || slices.Contains(expecting, a.Person) || coversLead && writesToLeads)
 	})
 }

@@ -39,10 +39,11 @@ func EstimateFor(ref *assets.Reference, postcode string, today core.Date) (Estim
 	}
 	area, doubt, err := region.AreaFor(ref, outcode, "")
 	first := rentcap.FirstCap(ref, today)
-	policy := core.Cap{Percent: first.Percent, From: first.From, Services: first.Services, Areas: map[string]core.CapArea{}}
+	areas := map[string]core.CapArea{}
 	for _, a := range first.Areas {
-		policy.Areas[a.Area] = a
+		areas[a.Area] = a
 	}
+	policy := core.Cap{Percent: first.Percent, From: first.From, Services: first.Services, Areas: areas}
 	week, _, ok := policy.Limit(area)
 	if err != nil || !ok {
 		return Estimate{}, core.Errorf(core.Invalid, "Settle has no rents for %s, so it cannot give you an estimate. "+

@@ -23,6 +23,7 @@ import (
 	"settle.example/settle/marketplace/volunteers"
 )
 
+// refuses expects a command to fail with these words.
 func (k *keeping) refuses(s *sqlite.Store, c command.Command, words string) {
 	k.t.Helper()
 	_, err := s.Do(k.t.Context(), c)
@@ -32,6 +33,7 @@ func (k *keeping) refuses(s *sqlite.Store, c command.Command, words string) {
 	k.wantAll("the refusal", err.Error(), words)
 }
 
+// movesIn records, 3 days later, that the guest moved in with Hana on her first night.
 func (k *keeping) movesIn() {
 	k.c.set(k.dates.From + 3)
 	k.do(k.lead, bookings.MarkArrived{Booking: k.own, On: k.dates.From})
@@ -160,7 +162,7 @@ func TestSomeoneWhoSignsUpAgainIsStillStopped(t *testing.T) {
 }
 
 func TestAReplacedDataFileIsDeletedAfterAnErasureOr30Days(t *testing.T) {
-	c, dir := &clock{time.Date(2030, time.May, 1, 9, 0, 0, 0, time.UTC)}, t.TempDir()
+	c, dir := &clock{now: time.Date(2030, time.May, 1, 9, 0, 0, 0, time.UTC)}, t.TempDir()
 	aside := func(day string) string {
 		path := filepath.Join(dir, "settle.db.before-"+day+"T090000Z")
 		expect.NoError(t, os.WriteFile(path, []byte("Ada Guest"), 0o600))

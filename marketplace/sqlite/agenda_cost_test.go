@@ -17,7 +17,7 @@ import (
 // Allocations stand in for time here: a statement, a fold and a decryption each take dozens.
 func TestTasksAndGapsCostLittleForEachArrival(t *testing.T) {
 	const people = 100
-	ctx, dir, c := t.Context(), t.TempDir(), &clock{markettest.Start}
+	ctx, dir, c := t.Context(), t.TempDir(), &clock{now: markettest.Start}
 	s := foundIn(t, dir, c)
 	record := func(inDays int) {
 		facts := core.ArrivalFacts{Org: "RA2", Group: "nurse", At: core.InstantOf(c.now.AddDate(0, 0, inDays)), Airport: "LHR", Nights: 28}

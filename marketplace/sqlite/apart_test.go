@@ -18,7 +18,7 @@ import (
 // and once it is erased neither is left.
 func TestTwoComputersOneArrival(t *testing.T) {
 	ctx := t.Context()
-	c := &clock{markettest.Start}
+	c := &clock{now: markettest.Start}
 	founder := foundIn(t, t.TempDir(), c)
 	other := invite(t, founder, c, t.TempDir(), "Ann Lee", "RA2", core.RoleLead)
 	even(t, founder, other)

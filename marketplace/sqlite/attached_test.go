@@ -25,7 +25,7 @@ func TestAfterAnUpgrade(t *testing.T) {
 	dir := t.TempDir()
 	unpack(t, older, filepath.Join(dir, "settle.db"))
 	open := func() *sqlite.Store {
-		s, err := sqlite.Open(ctx, dir, sqlite.Options{Now: (&clock{markettest.Start.Add(time.Hour)}).Now})
+		s, err := sqlite.Open(ctx, dir, sqlite.Options{Now: (&clock{now: markettest.Start.Add(time.Hour)}).Now})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -60,7 +60,7 @@ func TestAfterAnUpgrade(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	fresh, err := sqlite.Follow(ctx, t.TempDir(), system, true, sqlite.Options{Now: (&clock{markettest.Start.Add(time.Hour)}).Now})
+	fresh, err := sqlite.Follow(ctx, t.TempDir(), system, true, sqlite.Options{Now: (&clock{now: markettest.Start.Add(time.Hour)}).Now})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -88,7 +88,7 @@ func TestVerifyFindsWhatIsMisfiled(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			dir := copyDir(t, template)
-			s, err := sqlite.Open(ctx, dir, sqlite.Options{Now: (&clock{markettest.Start}).Now})
+			s, err := sqlite.Open(ctx, dir, sqlite.Options{Now: (&clock{now: markettest.Start}).Now})
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -97,7 +97,7 @@ func TestVerifyFindsWhatIsMisfiled(t *testing.T) {
 				t.Fatal(err)
 			}
 			tamper(t, dir, change)
-			if s, err = sqlite.Open(ctx, dir, sqlite.Options{Now: (&clock{markettest.Start}).Now}); err != nil {
+			if s, err = sqlite.Open(ctx, dir, sqlite.Options{Now: (&clock{now: markettest.Start}).Now}); err != nil {
 				t.Fatal(err)
 			}
 			defer closing(t, s)()

@@ -17,7 +17,7 @@ import (
 // without. All that was saved comes back, or the restore says what may be missing.
 func TestRestoreOfACopiedFolder(t *testing.T) {
 	const many = 20
-	c := &clock{markettest.Start}
+	c := &clock{now: markettest.Start}
 	live, other := t.TempDir(), t.TempDir()
 	s := foundIn(t, live, c)
 	theArrival(t, s, c, "RA2")

@@ -32,7 +32,7 @@ func backedUp(t testing.TB) (dir, backup, recovery string, at *clock) {
 	if err := s.Close(); err != nil {
 		t.Fatal(err)
 	}
-	return dir, backup, recovery, &clock{markettest.Start.Add(time.Hour)}
+	return dir, backup, recovery, &clock{now: markettest.Start.Add(time.Hour)}
 }
 
 func restore(t testing.TB, backup, dir, recovery string, c *clock) (*sqlite.Store, sqlite.Restored) {

@@ -30,7 +30,7 @@ func TestABackupShowsNothingWithoutAKey(t *testing.T) {
 func TestAnUnencryptedBackupStillRestoresWithoutAKey(t *testing.T) {
 	s, backup := lived(t, t.TempDir()), filepath.Join(t.TempDir(), "old.db")
 	expect.NoError(t, errors.Join(s.BackUpUnencrypted(t.Context(), backup), s.Close()))
-	c := &clock{markettest.Start.AddDate(0, 0, 1)}
+	c := &clock{now: markettest.Start.AddDate(0, 0, 1)}
 	restored, done := restore(t, backup, t.TempDir(), "", c)
 	wantReadOnly(t, restored, done)
 	restored, _ = restore(t, backup, t.TempDir(), filepath.Join(s.Dir(), sqlite.RecoveryName), c)
@@ -95,7 +95,7 @@ func TestTwoBackupsCanBeMadeAtOnce(t *testing.T) {
 			expect.NoError(t, s.Backup(t.Context(), second, nil))
 		}
 	}))
-	restored, done := restore(t, second, t.TempDir(), filepath.Join(s.Dir(), sqlite.RecoveryName), &clock{markettest.Start.AddDate(0, 0, 1)})
+	restored, done := restore(t, second, t.TempDir(), filepath.Join(s.Dir(), sqlite.RecoveryName), &clock{now: markettest.Start.AddDate(0, 0, 1)})
 	expect.Equal(t, done.Damaged, false)
 	wantOpens(t, restored)
 }

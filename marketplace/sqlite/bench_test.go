@@ -82,7 +82,7 @@ func listed(b testing.TB, s *sqlite.Store, home core.ID) core.ID {
 // BenchmarkOpen is opening and closing a store that was closed in good order.
 func BenchmarkOpen(b *testing.B) {
 	dir := b.TempDir()
-	s := foundIn(b, dir, &clock{time.Now()})
+	s := foundIn(b, dir, &clock{now: time.Now()})
 	if err := s.Close(); err != nil {
 		b.Fatal(err)
 	}

@@ -28,6 +28,7 @@ import (
 	"settle.example/settle/marketplace/volunteers"
 )
 
+// logged returns the entries of a kind in the founder's access log.
 func (p *plan) logged(kind accesslog.Kind) accesslog.Log {
 	return sure(accesslog.Read(p.t.Context(), p.founder)).Where(accesslog.Filter{Kind: kind})
 }

@@ -114,7 +114,7 @@ func TestAGuestsPageSaysHowToReachTheComputerWithTheCalendar(t *testing.T) {
 	even(t, p.founder, p.lead)
 	expect.Contains(t, textIn(p.page(p.lead).Tasks), "Ask Siân Rees to open Settle.")
 
-	held := map[oplog.DeviceID][]sqlite.Held{oplog.DeviceID(p.founder.Device()): nil}
+	held := map[oplog.DeviceID][]oplog.Held{oplog.DeviceID(p.founder.Device()): nil}
 	expect.NoError(t, p.lead.NoteReceipts(t.Context(), computer.ByHand, p.c.now, held))
 	expect.Contains(t, textIn(p.page(p.lead).Tasks), "Send Siân Rees a transfer file")
 }

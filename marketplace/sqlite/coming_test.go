@@ -37,6 +37,7 @@ func (p *mailing) expects(s *sqlite.Store, words ...string) {
 	}
 }
 
+// edit changes the guest's record on the lead's computer, and shares it with the node.
 func (p *mailing) edit(edit func(*arrivals.ArrivalSeen)) {
 	p.change(p.lead, edit)
 	even(p.t, p.lead, p.node)

@@ -30,6 +30,7 @@ func (p *plan) delayOffline() *sqlite.Store {
 	return colleague
 }
 
+// hearFrom brings in the work of another computer.
 func (p *plan) hearFrom(s *sqlite.Store) {
 	even(p.t, p.founder, s)
 	p.meet()

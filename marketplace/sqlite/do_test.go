@@ -110,7 +110,7 @@ func length(t testing.TB, s *sqlite.Store) uint64 {
 }
 
 func TestSealedFieldsOpenHereAndStayOpen(t *testing.T) {
-	dir, c := t.TempDir(), &clock{time.Date(2026, 11, 2, 9, 0, 0, 0, time.UTC)}
+	dir, c := t.TempDir(), &clock{now: time.Date(2026, 11, 2, 9, 0, 0, 0, time.UTC)}
 	s := foundIn(t, dir, c)
 	home := do(t, s, rooms.AddHome{LodgerLimit: 2, Address: "1 Mill Lane, Guildford"}).Began[0]
 	check := func(s *sqlite.Store) {

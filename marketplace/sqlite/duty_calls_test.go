@@ -53,7 +53,7 @@ func (p *calling) propose(s *sqlite.Store, org string) command.Batch {
 func (p *calling) stands(s *sqlite.Store, want string) {
 	p.t.Helper()
 	var got []string
-	for _, b := range p.page(s).Bookings {
+	for _, b := range p.unfilteredPage(s).Bookings {
 		got = append(got, fmt.Sprint(slices.Index(p.rooms, b.Room), " ", b.State))
 	}
 	slices.Sort(got)
@@ -63,7 +63,7 @@ func (p *calling) stands(s *sqlite.Store, want string) {
 // request is the guest's open booking of a room, once all have heard of it.
 func (p *calling) request(room int) bookings.BookingRow {
 	p.meet()
-	all := p.page(p.host).Bookings
+	all := p.unfilteredPage(p.host).Bookings
 	return all[slices.IndexFunc(all, func(b bookings.BookingRow) bool { return b.Room == p.rooms[room] && b.State.Open() })]
 }
 

@@ -29,6 +29,7 @@ func (p *plan) freeHost() core.ID {
 	return p.person(p.host)
 }
 
+// refuses expects a command to be refused with these words.
 func (p *plan) refuses(s *sqlite.Store, c command.Command, words string) {
 	p.t.Helper()
 	_, err := s.Do(p.t.Context(), c)

@@ -11,7 +11,7 @@ import (
 // A private part expires in two steps, which are usually taken together. It is hidden (PastDate) as soon as the clock
 // says so, and its bytes are deleted once that date is certain. So a wrong clock loses nothing, not even the only copy.
 
-// settingDates holds the clockjump.Dates by which private parts were last expired.
+// settingDates holds the [computer.ClockDates] by which private parts were last expired.
 const settingDates = "clock.dates"
 
 func dayOf(at time.Time) computer.ClockDay { return computer.ClockDay(oplog.DayOf(at)) }

@@ -18,12 +18,12 @@ import (
 )
 
 // kept returns a store's private parts, by ref.
-func kept(t *testing.T, s *sqlite.Store) map[sqlite.Place][]byte {
+func kept(t *testing.T, s *sqlite.Store) map[oplog.Place][]byte {
 	t.Helper()
-	parts := map[sqlite.Place][]byte{}
+	parts := map[oplog.Place][]byte{}
 	for _, h := range heads(t, s) {
 		for seq := range h.Seq {
-			at := sqlite.Place{Device: h.Device, Seq: seq + 1}
+			at := oplog.Place{Device: h.Device, Seq: seq + 1}
 			part, ok, err := s.Part(context.Background(), at)
 			if err != nil {
 				t.Fatal(err)
@@ -64,7 +64,7 @@ func salt(part []byte) []byte { return part[3:19] }
 func TestErasedByRequest(t *testing.T) {
 	ctx := context.Background()
 	founderDir, hostDir := t.TempDir(), t.TempDir()
-	c := &clock{markettest.Start}
+	c := &clock{now: markettest.Start}
 	founder := foundIn(t, founderDir, c)
 	host := invite(t, founder, c, hostDir, "Siân Rees", "RA2", core.RoleHost)
 	even(t, founder, host)
@@ -183,7 +183,7 @@ func TestErasedByRequest(t *testing.T) {
 
 // TestErasedWhileABackupReads: what a long read keeps in the write-ahead log goes with the next command after it.
 func TestErasedWhileABackupReads(t *testing.T) {
-	dir, c := t.TempDir(), &clock{markettest.Start}
+	dir, c := t.TempDir(), &clock{now: markettest.Start}
 	s := foundIn(t, dir, c)
 	const title = "Gorseberry cottage, first floor"
 	do(t, s, drafts{{

@@ -71,6 +71,7 @@ func even(t testing.TB, a, b *sqlite.Store) {
 	t.Fatal("they never come to an end")
 }
 
+// lacksEntries reports whether other has entries that s does not.
 func lacksEntries(t testing.TB, s, other *sqlite.Store) bool {
 	return len(sure(s.Vector(t.Context())).Missing(sure(other.Vector(t.Context())))) > 0
 }
@@ -264,7 +265,7 @@ func TestEntriesAhead(t *testing.T) {
 	onTime := l.follow(t, t.TempDir(), false)
 	fill(t, onTime, random, l.runs(random, false))
 
-	c := &clock{l.world.Now().Add(-3 * 24 * time.Hour)}
+	c := &clock{now: l.world.Now().Add(-3 * 24 * time.Hour)}
 	early, err := sqlite.Follow(context.Background(), t.TempDir(), l.system, false, sqlite.Options{Now: c.Now})
 	if err != nil {
 		t.Fatal(err)
@@ -297,7 +298,7 @@ func TestEntriesAhead(t *testing.T) {
 }
 
 func TestRenew(t *testing.T) {
-	dir, c := t.TempDir(), &clock{time.Date(2026, 11, 2, 9, 0, 0, 0, time.UTC)}
+	dir, c := t.TempDir(), &clock{now: time.Date(2026, 11, 2, 9, 0, 0, 0, time.UTC)}
 	s := foundIn(t, dir, c, func(f *sqlite.Founding) { f.Rehearsal = false })
 	do(t, s, pair())
 	right := c.now.Add(time.Hour)
@@ -333,7 +334,7 @@ func TestRenew(t *testing.T) {
 
 // TestCopiedFolder lets a copy of the whole folder write as the same device, and meet the original.
 func TestCopiedFolder(t *testing.T) {
-	dir, c := t.TempDir(), &clock{time.Now()}
+	dir, c := t.TempDir(), &clock{now: time.Now()}
 	s := foundIn(t, dir, c)
 	if err := s.Close(); err != nil {
 		t.Fatal(err)

@@ -135,8 +135,8 @@ func Pack(r *core.Room) []byte {
 
 // Unpack reads what Pack wrote; policy is that of row 7.
 func Unpack(packed []byte, policy core.Ref) (*core.Room, error) {
-	u, r := unpacker{words: map[string]string{}}, core.Room{}
-	err := u.room(packed, map[int64]core.Ref{7: policy}, &r)
+	u := unpacker{words: map[string]string{}}
+	r, err := u.room(packed, map[int64]core.Ref{7: policy})
 	return &r, err
 }
 

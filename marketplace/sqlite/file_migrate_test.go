@@ -35,7 +35,7 @@ func TestMigrateTheOldestFile(t *testing.T) {
 	}
 	dir := t.TempDir()
 	unpack(t, oldest, filepath.Join(dir, "settle.db"))
-	s, err := sqlite.Open(context.Background(), dir, sqlite.Options{Now: (&clock{markettest.Start}).Now})
+	s, err := sqlite.Open(context.Background(), dir, sqlite.Options{Now: (&clock{now: markettest.Start}).Now})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -157,7 +157,7 @@ func TestStepsComeInAnyOrder(t *testing.T) {
 	}
 	tamper(t, dir, "DROP TABLE erased; DELETE FROM migration WHERE number = 11")
 	for range 2 {
-		s, err := sqlite.Open(context.Background(), dir, sqlite.Options{Now: (&clock{markettest.Start}).Now})
+		s, err := sqlite.Open(context.Background(), dir, sqlite.Options{Now: (&clock{now: markettest.Start}).Now})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -176,7 +176,7 @@ func TestStepsComeInAnyOrder(t *testing.T) {
 
 // TestAnotherSchema opens files whose projections an older and a newer program made.
 func TestAnotherSchema(t *testing.T) {
-	dir, o := t.TempDir(), sqlite.Options{Now: (&clock{markettest.Start}).Now}
+	dir, o := t.TempDir(), sqlite.Options{Now: (&clock{now: markettest.Start}).Now}
 	if err := lived(t, dir).Close(); err != nil {
 		t.Fatal(err)
 	}

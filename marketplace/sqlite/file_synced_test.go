@@ -15,7 +15,7 @@ import (
 // TestNoSystemBeginsInASyncedFolder: what copies folders between computers is known by its folder's name, by what lies in it,
 // by what the system says of it, and by links that lead there.
 func TestNoSystemBeginsInASyncedFolder(t *testing.T) {
-	c := &clock{markettest.Start}
+	c := &clock{now: markettest.Start}
 	for name, of := range map[string]struct {
 		folder string
 		within string // a file that the program puts there
@@ -70,7 +70,7 @@ func TestNoSystemBeginsInASyncedFolder(t *testing.T) {
 const oneDriveMarker = ".849C9593-D756-4E56-8D6E-42412F2A707B"
 
 func TestATeamIsNotGivenTheRecoveryFile(t *testing.T) {
-	c, library := &clock{markettest.Start}, t.TempDir()
+	c, library := &clock{now: markettest.Start}, t.TempDir()
 	expect.NoError(t, os.WriteFile(filepath.Join(library, oneDriveMarker), nil, 0o600))
 	f := founding(c.now)
 	f.Recovery = filepath.Join(library, "recovery.txt")
@@ -80,7 +80,7 @@ func TestATeamIsNotGivenTheRecoveryFile(t *testing.T) {
 
 // TestASystemInASyncedFolderGoesOn opens one that has been there for long, and says how to move it.
 func TestASystemInASyncedFolderGoesOn(t *testing.T) {
-	c, was := &clock{markettest.Start}, t.TempDir()
+	c, was := &clock{now: markettest.Start}, t.TempDir()
 	if err := foundIn(t, was, c).Close(); err != nil {
 		t.Fatal(err)
 	}

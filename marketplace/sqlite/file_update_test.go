@@ -21,7 +21,7 @@ import (
 
 const olderSchema = "CREATE TABLE obsolete (a); UPDATE projection SET hash = 'older', tables = tables || ' obsolete'"
 
-func atStart() sqlite.Options { return sqlite.Options{Now: (&clock{markettest.Start}).Now} }
+func atStart() sqlite.Options { return sqlite.Options{Now: (&clock{now: markettest.Start}).Now} }
 
 // outdated returns a folder as an older Settle left it.
 func outdated(t *testing.T, change string) string {

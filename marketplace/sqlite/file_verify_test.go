@@ -57,7 +57,7 @@ func TestVerifyFinds(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			dir := copyDir(t, template)
 			tamper(t, dir, c.query)
-			s, err := sqlite.Open(context.Background(), dir, sqlite.Options{Now: (&clock{markettest.Start}).Now})
+			s, err := sqlite.Open(context.Background(), dir, sqlite.Options{Now: (&clock{now: markettest.Start}).Now})
 			if err != nil {
 				wantSentence(t, err) // found sooner still
 				if core.CodeOf(err) != core.Damaged {

@@ -38,7 +38,7 @@ func TestWhoWaitsForTheDisk(t *testing.T) {
 
 // TestFailedFlush: data that a failed fsync may have lost is written again before anything depends on it.
 func TestFailedFlush(t *testing.T) {
-	dir, c := t.TempDir(), &clock{markettest.Start}
+	dir, c := t.TempDir(), &clock{now: markettest.Start}
 	founder := foundIn(t, dir, c)
 	lead := invite(t, founder, c, t.TempDir(), "Tom Price", "RA2", core.RoleLead)
 	even(t, founder, lead)
@@ -60,7 +60,7 @@ func TestFailedFlush(t *testing.T) {
 // TestPlacesAfterMuchCameIn: after a catch-up the WAL is checkpointed in the background, not by a command, once no
 // reader uses it.
 func TestPlacesAfterMuchCameIn(t *testing.T) {
-	dir, c := t.TempDir(), &clock{markettest.Start}
+	dir, c := t.TempDir(), &clock{now: markettest.Start}
 	s := foundIn(t, dir, c)
 	endReading := readLong(t, dir)
 	sqlite.ComesIn(s, time.Now().Add(time.Hour))

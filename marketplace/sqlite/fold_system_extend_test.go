@@ -158,7 +158,7 @@ func (g *growing) compare() {
 }
 
 func TestAGrantThatCouldNotBeWrittenFollowsTheNextNewMember(t *testing.T) {
-	ctx, c := t.Context(), &clock{markettest.Start}
+	ctx, c := t.Context(), &clock{now: markettest.Start}
 	founder := foundIn(t, t.TempDir(), c, func(f *sqlite.Founding) { f.Rehearsal = false })
 	arrival := do(t, founder, arrivals.RecordArrival{
 		Facts:    core.ArrivalFacts{Org: "RA2", Group: "nurse", At: core.InstantOf(c.now.AddDate(0, 0, 35)), Airport: "LHR", Nights: 28},

@@ -105,7 +105,7 @@ func FuzzDamagedFile(f *testing.F) {
 		f.Add(at, []byte{0xff}, false)
 		f.Add(at+40, []byte("abcdefgh"), true)
 	}
-	c := &clock{markettest.Start}
+	c := &clock{now: markettest.Start}
 	f.Fuzz(func(t *testing.T, at uint32, with []byte, cut bool) {
 		b := append([]byte(nil), whole...)
 		at %= uint32(len(b))

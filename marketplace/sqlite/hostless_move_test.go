@@ -15,12 +15,12 @@ func TestARoomWithNoNamedHostLeavesItsChecksAtTheOldHouse(t *testing.T) {
 		facts := room().Facts
 		facts.HostOrg, facts.Supply, facts.Import = "RA2", supply, core.ImportKey(core.AggregateRoom, "RA2", "N1")
 		p.do(p.founder, imports.ImportRoom{Facts: facts, Words: rooms.RoomWords{Title: "Back bedroom"}, Week: 98_00, Address: "2 Elm Row"})
-		id := sure(p.founder.Rooms(ctx, rooms.RoomFilter{Text: "Back bedroom"}))[0].Room
-		listed, checked := sure(p.founder.RoomDetail(ctx, id)), core.DateOf(p.c.now)
+		id := sure(p.founder.Rooms(t.Context(), rooms.RoomFilter{Text: "Back bedroom"}))[0].Room
+		listed, checked := sure(p.founder.RoomDetail(t.Context(), id)), core.DateOf(p.c.now)
 		do(t, p.founder, rooms.ChangeRoom{Room: id, Facts: listed.Facts, Safety: &rooms.RoomSafety{VouchedBy: "Ann", Gas: checked, SmokeAlarm: checked, COAlarm: checked}})
 
 		do(t, p.founder, rooms.ChangeHome{Home: listed.Facts.Home, Address: "90 Station Approach", Was: &rooms.HomeRow{}})
-		moved := sure(p.founder.RoomDetail(ctx, id))
+		moved := sure(p.founder.RoomDetail(t.Context(), id))
 		expect.Equal(t, moved.SafetyAnswers().Gas == checked, keeps, supply)
 	}
 }
@@ -34,7 +34,7 @@ func TestARoomThatLeadsManageLeavesItsChecksWhenItsHostMoves(t *testing.T) {
 			facts := room().Facts
 			facts.HostOrg, facts.Import = "RA2", core.ImportKey(core.AggregateRoom, "RA2", title)
 			p.do(p.founder, imports.ImportRoom{Facts: facts, Words: rooms.RoomWords{Title: title}, Week: 98_00, Owner: host, Address: "2 Elm Row, GU2 7XX"})
-			return sure(p.founder.RoomDetail(ctx, sure(p.founder.Rooms(ctx, rooms.RoomFilter{Text: title}))[0].Room))
+			return sure(p.founder.RoomDetail(t.Context(), sure(p.founder.Rooms(t.Context(), rooms.RoomFilter{Text: title}))[0].Room))
 		}
 		managed, other := list("Back bedroom"), list("Attic")
 		safety := rooms.RoomSafety{VouchedBy: "Ann", Gas: checked, SmokeAlarm: checked, COAlarm: checked, Electrical: checked}
@@ -43,11 +43,11 @@ func TestARoomThatLeadsManageLeavesItsChecksWhenItsHostMoves(t *testing.T) {
 			p.do(p.host, rooms.ClaimRoom{Room: other.ID, Home: other.Facts.Home})
 			p.meet() // a lead's computer passes the address on
 		}
-		lacksChecks := func() bool { return new(sure(p.founder.RoomDetail(ctx, managed.ID))).Facts.Lacks().SafetyDates }
+		lacksChecks := func() bool { return new(sure(p.founder.RoomDetail(t.Context(), managed.ID))).Facts.Lacks().SafetyDates }
 		expect.Equal(t, lacksChecks(), false)
 
 		p.do(p.host, rooms.SayIfMoved{Command: rooms.ChangeHome{Home: managed.Facts.Home, LodgerLimit: 2, Address: address}, Moved: true, IfUnsure: true})
 		expect.Equal(t, lacksChecks(), true, address)
-		expect.Equal(t, sure(p.founder.RoomDetail(ctx, managed.ID)).Facts.Host, host, "so that they can enter the new checks")
+		expect.Equal(t, sure(p.founder.RoomDetail(t.Context(), managed.ID)).Facts.Host, host, "so that they can enter the new checks")
 	}
 }

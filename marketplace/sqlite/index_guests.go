@@ -104,7 +104,7 @@ func (x storeIndex) Lodgings(nights core.Range) ([]command.Lodging, error) {
 	return all, err
 }
 
-// BedsOf implements caution.Index. Commands also ask it, to find the stay that a booking continues.
+// BedsOf implements [command.GuestIndex]. Cautions ask it, and so do commands, to find the stay that a booking continues.
 func (x storeIndex) BedsOf(guest core.ID) (all []command.PlannedBed, _ error) {
 	query := "SELECT 0, " + plannedBedColumns + " FROM booking_person p " + plannedBedJoins + " WHERE p.arrival = ? ORDER BY b.id"
 	err := eachPlannedBed(x.ctx, x.a, query, []any{guest}, func(_ int, bed command.PlannedBed) { all = append(all, bed) })

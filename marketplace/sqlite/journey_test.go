@@ -18,13 +18,25 @@ import (
 	"settle.example/settle/marketplace/volunteers"
 )
 
+// journey returns the guest's journey, as a store shows it.
 func (p *plan) journey(s *sqlite.Store) *arrivals.Journey {
-	j := sure(sqlite.Unfiltered{Of: s}.Journey(p.t.Context(), p.guest))
-	return &j
+	return new(sure(s.Journey(p.t.Context(), p.guest)))
 }
 
+// unfilteredPage returns what a store can open of the guest's page, even if its user is not shown that page.
+func (p *plan) unfilteredPage(s *sqlite.Store) arrivals.ArrivalDetail {
+	return sure(sqlite.Unfiltered{Of: s}.ArrivalDetail(p.t.Context(), p.guest))
+}
+
+// unfilteredJourney does the same for her journey.
+func (p *plan) unfilteredJourney(s *sqlite.Store) *arrivals.Journey {
+	return new(sure(sqlite.Unfiltered{Of: s}.Journey(p.t.Context(), p.guest)))
+}
+
+// person returns the user of a store.
 func (p *plan) person(s *sqlite.Store) core.ID { return sure(s.Me(p.t.Context())).Person }
 
+// tick records the state of a step in the guest's journey.
 func (p *plan) tick(s *sqlite.Store, step string, state core.StepState, on core.Date) {
 	p.t.Helper()
 	p.do(s, p.journey(s).Tick(step, state, on))
@@ -50,6 +62,7 @@ func (p *plan) lacks(s *sqlite.Store, want ...arrivals.Want) {
 	p.equal(fmt.Sprint(got), fmt.Sprint(want))
 }
 
+// tasksOf counts someone's tasks of a kind, including those about journeys.
 func (p *plan) tasksOf(s *sqlite.Store, kind core.TaskKind) int {
 	all := append(sure(s.Today(p.t.Context())).Tasks, sure(s.Agenda(p.t.Context(), today.Query{Journeys: true})).Journeys...)
 	return len(slices.DeleteFunc(all, func(t command.Task) bool { return t.Kind != kind }))
@@ -86,8 +99,8 @@ var journeys = map[string]func(*plan){
 		p.equal(core.CodeOf(err), core.NotAllowed)
 		p.pastoral(p.host)
 		p.change(p.lead, func(a *arrivals.ArrivalSeen) { a.Personal.Phone, a.Personal.Note = "07700 900111", "For leads" })
-		p.equal(p.page(p.host).Phone+p.page(p.host).Note, "07700 900111")
-		p.equal(p.journey(p.host).Answers.Texts[core.FieldWorries], "The cold")
+		p.equal(p.unfilteredPage(p.host).Phone+p.unfilteredPage(p.host).Note, "07700 900111")
+		p.equal(p.unfilteredJourney(p.host).Answers.Texts[core.FieldWorries], "The cold")
 		p.reads(p.host, "Adaeze Nwosu: Hold a welcome call")
 		p.day(-10)
 		p.tick(p.host, "osce_passed", core.StepDone, 0)
@@ -95,7 +108,7 @@ var journeys = map[string]func(*plan){
 		p.do(p.founder, members.ChangeRoles{Person: p.person(p.host), Org: "RA2"})
 		p.lacks(p.lead, arrivals.WantBed, arrivals.WantPickup, arrivals.WantPastoral)
 		p.equal(p.journey(p.lead).Step("welcome_call").Turn, p.person(p.lead))
-		p.equal(len(p.journey(p.host).Answers.Texts), 0)
+		p.equal(len(p.unfilteredJourney(p.host).Answers.Texts), 0)
 	},
 	"the pastoral person's new laptop reads what the lost one did": func(p *plan) {
 		p.pastoral(p.host)
@@ -105,14 +118,14 @@ var journeys = map[string]func(*plan){
 		p.host = (&stores{p.t, sqlite.Options{Now: p.c.Now}}).Join(p.founder, members.InvitePerson{Person: person}).(*sqlite.Store)
 		p.meet()
 		p.meet()
-		p.equal(p.journey(p.host).Answers.Texts[core.FieldWorries], "The cold")
+		p.equal(p.unfilteredJourney(p.host).Answers.Texts[core.FieldWorries], "The cold")
 	},
 	"erasing reaches answers and copies": func(p *plan) {
 		p.pastoral(p.host)
 		p.worries(p.lead, "The cold")
 		p.do(p.lead, amend.EraseSubject{Subject: p.guest})
-		p.equal(len(p.journey(p.lead).Answers.Texts)+len(p.journey(p.host).Answers.Texts), 0)
-		p.equal(p.page(p.host).Given, "")
+		p.equal(len(p.journey(p.lead).Answers.Texts)+len(p.unfilteredJourney(p.host).Answers.Texts), 0)
+		p.equal(p.unfilteredPage(p.host).Given, "")
 	},
 	"a lead's erasure reaches what colleagues wrote, also unheard of": func(p *plan) {
 		p.do(p.founder, arrivals.NameTeam{Arrival: p.guest, Role: core.TeamPastoral, Person: p.person(p.host)})
@@ -120,12 +133,12 @@ var journeys = map[string]func(*plan){
 		do(p.t, p.host, arrivals.RecordAnswers{Arrival: p.guest, Texts: map[core.Field]string{core.FieldMotives: "Debts"}})
 		p.do(p.lead, amend.EraseSubject{Subject: p.guest})
 		p.meet()
-		p.equal(fmt.Sprint(p.journey(p.lead).Answers.Texts, p.journey(p.host).Answers.Texts, p.page(p.host).Given), "map[] map[]")
+		p.equal(fmt.Sprint(p.journey(p.lead).Answers.Texts, p.unfilteredJourney(p.host).Answers.Texts, p.unfilteredPage(p.host).Given), "map[] map[]")
 		_, err := p.host.Do(p.t.Context(), arrivals.RecordAnswers{Arrival: p.guest, Texts: map[core.Field]string{core.FieldMotives: "Debts"}})
 		p.equal(core.CodeOf(err), core.Invalid)
 		p.change(p.lead, func(a *arrivals.ArrivalSeen) { a.Personal.Given = "Ada" })
 		p.worries(p.lead, "Rain")
-		p.equal(p.page(p.host).Given+p.journey(p.host).Answers.Texts[core.FieldWorries], "AdaRain")
+		p.equal(p.unfilteredPage(p.host).Given+p.unfilteredJourney(p.host).Answers.Texts[core.FieldWorries], "AdaRain")
 	},
 	"a pastoral person who has sealed nothing reads on a second computer": func(p *plan) {
 		p.host = invite(p.t, p.founder, p.c, p.t.TempDir(), "Pat Care", "RXX", core.RoleVolunteer)
@@ -134,7 +147,7 @@ var journeys = map[string]func(*plan){
 		p.worries(p.lead, "The cold")
 		p.host = (&stores{p.t, sqlite.Options{Now: p.c.Now}}).Join(p.founder, members.InvitePerson{Person: p.person(p.host)}).(*sqlite.Store)
 		p.meet()
-		p.equal(p.journey(p.host).Answers.Texts[core.FieldWorries], "The cold")
+		p.equal(p.unfilteredJourney(p.host).Answers.Texts[core.FieldWorries], "The cold")
 	},
 	"who cannot see a trust's gaps is not told that there are none": func(p *plan) {
 		_, err := p.host.Gaps(p.t.Context(), arrivals.GapFilter{Org: "RXX"})
@@ -149,7 +162,7 @@ var journeys = map[string]func(*plan){
 			p.day(130 + 70*i)
 			for _, s := range []*sqlite.Store{p.lead, p.host} {
 				p.equal(s.Ripen(p.t.Context()), nil)
-				p.equal(p.journey(s).Answers.Texts[core.FieldWorries], want)
+				p.equal(p.unfilteredJourney(s).Answers.Texts[core.FieldWorries], want)
 			}
 		}
 	},
@@ -166,7 +179,7 @@ var journeys = map[string]func(*plan){
 		p.equal(len(p.journey(p.lead).Answers.Texts), 0)
 		p.equal(p.journey(p.lead).Step("first_money").Status, arrivals.StatusLate)
 		even(p.t, p.founder, former)
-		p.equal([2]bool{p.journey(p.founder).PassOn, p.journey(former).PassOn}, [2]bool{false, true})
+		p.equal([2]bool{p.journey(p.founder).PassOn, p.unfilteredJourney(former).PassOn}, [2]bool{false, true})
 		do(p.t, former, arrivals.PassOnJourney{Arrival: p.guest})
 		even(p.t, p.founder, former)
 		p.meet()
@@ -229,7 +242,7 @@ var journeys = map[string]func(*plan){
 		p.day(30)
 		p.pastoral(p.host)
 		p.do(p.lead, arrivals.RecordLeaving{Arrival: p.guest, Why: "Nearer her sister"})
-		p.equal(p.journey(p.host).LeftWhy, "")
+		p.equal(p.unfilteredJourney(p.host).LeftWhy, "")
 		p.do(p.lead, guests.ReopenArrival{Arrival: p.guest})
 		p.meet()
 		expect.Lacks(p.t, p.readable(p.host), "Nearer her sister")

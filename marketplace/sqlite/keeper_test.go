@@ -30,6 +30,7 @@ func live(t testing.TB, s *sqlite.Store, c *clock, cell int32) core.ID {
 	return liveAt(t, s, c, cell, "1 Mill Lane, Guildford")
 }
 
+// liveAt is like [live] for a given address.
 func liveAt(t testing.TB, s *sqlite.Store, c *clock, cell int32, address string) core.ID {
 	t.Helper()
 	today := core.DateOf(c.now)
@@ -101,7 +102,7 @@ func carryLog(t *testing.T, from, to *sqlite.Store, device core.DeviceID) (wrote
 	if err != nil || len(done.Faults) > 0 {
 		t.Fatalf("append: %v %v", err, done.Faults)
 	}
-	return slices.ContainsFunc(done.Held, func(h sqlite.Held) bool { return h.Device == oplog.DeviceID(to.Device()) })
+	return slices.ContainsFunc(done.Held, func(h oplog.Held) bool { return h.Device == oplog.DeviceID(to.Device()) })
 }
 
 // TestAwaitedLogComesWithoutTheRoom hands a calendar on to a node that waits for the log of the keeper before. What

@@ -41,6 +41,7 @@ const (
 	newMessage = "The key is under the pot."
 )
 
+// newKeeping returns a copy of the scheme for one test. Hana has these roles.
 func newKeeping(t *testing.T, roles core.Roles) *keeping {
 	t.Helper()
 	k := &keeping{t: t}
@@ -55,6 +56,7 @@ func newKeeping(t *testing.T, roles core.Roles) *keeping {
 	return k
 }
 
+// enter has a lead record the guest.
 func (k *keeping) enter(lead *sqlite.Store) {
 	k.guest = k.do(lead, arrivals.RecordArrival{
 		Facts:    core.ArrivalFacts{Group: "nurse", At: core.InstantOf(k.c.now.AddDate(0, 0, 1)), Airport: "LHR", Nights: 28},
@@ -62,16 +64,19 @@ func (k *keeping) enter(lead *sqlite.Store) {
 	})
 }
 
+// join invites someone to the guest's trust, and returns their store.
 func (k *keeping) join(name string, roles core.Roles) *sqlite.Store {
 	return k.add(invite(k.t, k.coordinator, k.c, k.t.TempDir(), name, "RXX", roles))
 }
 
+// add includes a store in all sharing from now on.
 func (k *keeping) add(s *sqlite.Store) *sqlite.Store {
 	k.everyone = append(k.everyone, s)
 	k.share()
 	return s
 }
 
+// share brings every store up to date, through the coordinator's.
 func (k *keeping) share() {
 	for first, carried := true, 1; carried > 0; first = false {
 		carried = 0
@@ -84,14 +89,17 @@ func (k *keeping) share() {
 	}
 }
 
+// do runs a command, shares it and returns the ID of what it began.
 func (k *keeping) do(s *sqlite.Store, c command.Command) core.ID {
 	k.t.Helper()
 	defer k.share()
 	return do(k.t, s, c).Began[0]
 }
 
+// person returns the user of a store.
 func (k *keeping) person(s *sqlite.Store) core.ID { return sure(s.Me(k.t.Context())).Person }
 
+// book confirms a room for the guest and her dates.
 func (k *keeping) book(host *sqlite.Store, room core.ID) core.ID {
 	k.share()
 	id := k.do(k.lead, bookings.RequestBooking{Room: room, Arrivals: []core.ID{k.guest}, Dates: k.dates})
@@ -100,20 +108,25 @@ func (k *keeping) book(host *sqlite.Store, room core.ID) core.ID {
 	return id
 }
 
+// hosts books the guest into a new room of Hana's.
 func (k *keeping) hosts() { k.own = k.book(k.hana, live(k.t, k.hana, k.c, 0)) }
 
+// helps matches the guest with Hana as a volunteer.
 func (k *keeping) helps(kind core.OfferKind) {
 	offer := k.do(k.hana, volunteers.MakeOffer{Facts: core.OfferFacts{Kind: kind, Capacity: 1}})
 	k.own = k.do(k.lead, volunteers.AskVolunteer{Offer: offer, Arrival: k.guest})
 	k.do(k.hana, volunteers.AcceptPairing{Pairing: k.own})
 }
 
+// isNamed gives Hana a role in the guest's team.
 func (k *keeping) isNamed(role core.TeamRole) {
 	k.do(k.lead, arrivals.NameTeam{Arrival: k.guest, Role: role, Person: k.person(k.hana)})
 }
 
+// stop has the lead stop Hana's placements.
 func (k *keeping) stop() { k.do(k.lead, safety.StopPlacements{Subject: k.person(k.hana)}) }
 
+// changeEverything gives the guest another flight, phone number and room, and a message from its host.
 func (k *keeping) changeEverything() {
 	facts := core.ArrivalFacts{Org: "RXX", Group: "nurse", At: core.InstantOf(k.c.now.AddDate(0, 0, 1)) + 7200, Airport: "LGW", Nights: 28}
 	k.do(k.lead, arrivals.ChangeArrival{
@@ -161,6 +174,7 @@ func (k *keeping) keys(s *sqlite.Store) string {
 	return sure(sqlite.EverythingOpened(k.t.Context(), s))
 }
 
+// wantNone expects a text to contain none of the values.
 func (k *keeping) wantNone(where, text string, values ...string) {
 	k.t.Helper()
 	for _, value := range values {
@@ -168,6 +182,7 @@ func (k *keeping) wantNone(where, text string, values ...string) {
 	}
 }
 
+// wantAll expects a text to contain all the values.
 func (k *keeping) wantAll(where, text string, values ...string) {
 	k.t.Helper()
 	for _, value := range values {

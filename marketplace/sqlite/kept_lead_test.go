@@ -23,6 +23,7 @@ import (
 	"settle.example/settle/marketplace/volunteers"
 )
 
+// hasTask reports whether someone has a task of a kind.
 func (k *keeping) hasTask(s *sqlite.Store, kind core.TaskKind) bool {
 	return sure(s.Agenda(k.t.Context(), today.Query{Kind: kind, Limit: 10})).TotalTasks > 0
 }

@@ -53,7 +53,7 @@ func newVault() *vault { return &vault{kept: map[string]string{}} }
 // keyed founds a system with options and returns its folder and them; the store is closed.
 func keyed(t *testing.T, o sqlite.Options) (dir string, _ sqlite.Options) {
 	t.Helper()
-	dir, c := t.TempDir(), &clock{markettest.Start}
+	dir, c := t.TempDir(), &clock{now: markettest.Start}
 	o.Now = c.Now
 	s, err := sqlite.Found(context.Background(), dir, founding(c.now), o)
 	if err != nil {
@@ -207,7 +207,7 @@ func wantsNewPassphrase(t *testing.T, err error) {
 }
 
 func TestNoKeyIsLeftToAVaultThatForgets(t *testing.T) {
-	ctx, dir, c, v := t.Context(), t.TempDir(), &clock{markettest.Start}, newVault()
+	ctx, dir, c, v := t.Context(), t.TempDir(), &clock{now: markettest.Start}, newVault()
 	o := sqlite.Options{Now: c.Now, Vault: v, VaultForgets: func(string) bool { return true }}
 	_, err := sqlite.Found(ctx, dir, founding(c.now), o)
 	wantsNewPassphrase(t, err)

@@ -89,7 +89,7 @@ func written(t testing.TB, s *sqlite.Store) uint64 {
 // that it has seen.
 func TestAFastClockEndsNobodysDeadline(t *testing.T) {
 	founder, c := found(t)
-	fast := &clock{c.now.Add(20 * time.Hour)}
+	fast := &clock{now: c.now.Add(20 * time.Hour)}
 	volunteer := invite(t, founder, fast, t.TempDir(), "Carl Fast", "RTP", core.RoleVolunteer)
 	even(t, founder, volunteer)
 	do(t, volunteer, volunteers.MakeOffer{Facts: core.OfferFacts{Kind: core.OfferBuddy, Capacity: 1}})

@@ -38,7 +38,7 @@ func TestRaceKilled(t *testing.T) {
 
 func killOften(t *testing.T, seed uint64, times int) {
 	dir := t.TempDir()
-	s := foundIn(t, dir, &clock{time.Now()})
+	s := foundIn(t, dir, &clock{now: time.Now()})
 	base := length(t, s)
 	if err := s.Close(); err != nil {
 		t.Fatal(err)

@@ -182,7 +182,7 @@ func (t *tx) putHead(ctx context.Context, l *deviceLog, head oplog.SignedHead, c
 		t.received[l.number] = head.Seq
 	}
 	if t.grown != nil {
-		t.grown[head.Device] = Held{Device: head.Device, Seq: head.Seq, Hash: head.Hash}
+		t.grown[head.Device] = oplog.Held{Device: head.Device, Seq: head.Seq, Hash: head.Hash}
 	}
 	if err := t.exec(ctx, `INSERT INTO head (device, seq, signature) VALUES (?, ?, ?)`, l.number, head.Seq, head.Signature); err != nil {
 		return err
@@ -216,13 +216,14 @@ func (e *storedEntry) futureDated() bool {
 // fit their kind; such an entry is malformed and permanently void. A readable attached entry gets its record as its
 // subject.
 func decodeFacts(e *oplog.Entry) storedEntry {
-	s := storedEntry{entry: &core.Entry{
+	entry := core.Entry{
 		Ref:     core.Ref{Device: core.DeviceID(e.Device), Seq: e.Seq},
 		Clock:   core.Clock(e.Clock),
 		Subject: core.ID(e.Subject),
 		Kind:    e.Kind,
 		Version: uint(e.Version),
-	}}
+	}
+	s := storedEntry{entry: &entry}
 	fact, aggregate, begins, ok := core.NewFact(e.Kind, uint(e.Version))
 	if !ok {
 		return s
@@ -239,9 +240,9 @@ func decodeFacts(e *oplog.Entry) storedEntry {
 	case err == nil && attached && (!e.Birth() || about.Record().IsZero()):
 		s.malformed = true
 	case err == nil && attached:
-		s.entry.Fact, s.entry.Subject, s.aggregate = fact, about.Record(), aggregate
+		entry.Fact, entry.Subject, s.aggregate = fact, about.Record(), aggregate
 	case err == nil:
-		s.entry.Fact = fact
+		entry.Fact = fact
 	case !errors.Is(err, oplog.ErrUnknownField):
 		s.malformed = true
 	}

@@ -18,7 +18,7 @@ type Appended struct {
 	Refused int // private parts that did not match their entry's hash; they count as owed
 	Owed    int // new entries whose private part is missing and may be on a peer
 	// Held lists the logs that grew, ordered by device. It includes the local log if a duty added to it.
-	Held []Held
+	Held []oplog.Held
 	// Faults holds an *oplog.ChainError for each rejected run, in the order of the runs.
 	Faults []error
 }
@@ -59,7 +59,7 @@ func (t *tx) awaitsAdmission() bool {
 
 func (t *tx) appendRuns(ctx context.Context, runs []*oplog.Run) (Appended, error) {
 	var done Appended
-	t.grown = map[oplog.DeviceID]Held{}
+	t.grown = map[oplog.DeviceID]oplog.Held{}
 	batch := joinRuns(runs)
 	ahead, err := t.lookAhead(ctx, batch)
 	if err != nil {

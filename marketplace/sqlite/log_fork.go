@@ -12,16 +12,13 @@ import (
 	"settle.example/settle/sync/oplog"
 )
 
-// Cut is the fork point of a log.
-type Cut = oplog.Cut
-
 // Fork verifies that a and b prove two histories of one device, stores the proof, and truncates that log at the fork
 // point. Every replica does the same, whichever history it held. An earlier cut stays in effect. If the stored log is a
 // third history, it is removed entirely, and peers send it again. Removed entries that this machine wrote are kept. If
 // they are under the current key, the device cannot write until Reissue; if under a former key, they are reissued at
 // once. Fork returns the cut and the remaining log. It fails with oplog's errors if the runs prove no fork.
 // The cut is zero if one history is a false start: see log_fork_start.go.
-func (s *Store) Fork(ctx context.Context, a, b *oplog.Run) (cut Cut, left Held, err error) {
+func (s *Store) Fork(ctx context.Context, a, b *oplog.Run) (cut oplog.Cut, left oplog.Held, err error) {
 	err = s.write(ctx, func(t *tx) error {
 		if cut, left, err = t.fork(ctx, a, b); err != nil {
 			return err
@@ -31,12 +28,12 @@ func (s *Store) Fork(ctx context.Context, a, b *oplog.Run) (cut Cut, left Held, 
 	return cut, left, err
 }
 
-func (t *tx) fork(ctx context.Context, a, b *oplog.Run) (cut Cut, left Held, err error) {
+func (t *tx) fork(ctx context.Context, a, b *oplog.Run) (cut oplog.Cut, left oplog.Held, err error) {
 	at, hash, err := oplog.VerifyFork(t.meta.system, a, b)
 	if err != nil {
 		return cut, left, err
 	}
-	cut = Cut{Device: a.Device, At: at, Hash: hash}
+	cut = oplog.Cut{Device: a.Device, At: at, Hash: hash}
 	log, err := t.log(ctx, core.DeviceID(a.Device))
 	if err != nil {
 		return cut, left, err
@@ -47,10 +44,10 @@ func (t *tx) fork(ctx context.Context, a, b *oplog.Run) (cut Cut, left Held, err
 		}
 		if a == nil {
 			log, err = t.log(ctx, core.DeviceID(cut.Device))
-			return Cut{}, Held{Device: cut.Device, Seq: log.tip.Seq, Hash: log.tip.Hash}, err
+			return oplog.Cut{}, oplog.Held{Device: cut.Device, Seq: log.tip.Seq, Hash: log.tip.Hash}, err
 		}
 	}
-	left = Held{Device: a.Device, Seq: log.tip.Seq, Hash: log.tip.Hash}
+	left = oplog.Held{Device: a.Device, Seq: log.tip.Seq, Hash: log.tip.Hash}
 	switch old, ok, err := t.cutOf(ctx, log.number); {
 	case err != nil:
 		return cut, left, err
@@ -74,7 +71,7 @@ func (t *tx) fork(ctx context.Context, a, b *oplog.Run) (cut Cut, left Held, err
 	}
 	end := cut
 	if log.tip.Seq >= cut.At && here != cut.Hash {
-		end = Cut{Device: a.Device}
+		end = oplog.Cut{Device: a.Device}
 	}
 	if log.tip.Seq > end.At {
 		if err := t.truncateLog(ctx, log, end); err != nil {
@@ -91,7 +88,7 @@ func (t *tx) fork(ctx context.Context, a, b *oplog.Run) (cut Cut, left Held, err
 	return cut, left, t.noteUndone(ctx, before)
 }
 
-func (t *tx) keepProof(ctx context.Context, device int64, cut Cut, a, b *oplog.Run) error {
+func (t *tx) keepProof(ctx context.Context, device int64, cut oplog.Cut, a, b *oplog.Run) error {
 	t.logsMoved()
 	var bytes [2][]byte
 	for i, run := range [2]*oplog.Run{a, b} {
@@ -113,7 +110,7 @@ func (t *tx) keepProof(ctx context.Context, device int64, cut Cut, a, b *oplog.R
 }
 
 // truncateLog removes the entries after the cut and marks their aggregates as pending.
-func (t *tx) truncateLog(ctx context.Context, log deviceLog, cut Cut) error {
+func (t *tx) truncateLog(ctx context.Context, log deviceLog, cut oplog.Cut) error {
 	from, to := rowID(log.number, cut.At+1), rowID(log.number, maxSeq)
 	if err := t.unpack(ctx, from, to); err != nil {
 		return err
@@ -159,7 +156,7 @@ func (t *tx) truncateLog(ctx context.Context, log deviceLog, cut Cut) error {
 }
 
 // keepTail saves the entries after the cut that this machine wrote, under its current key or a former one.
-func (t *tx) keepTail(ctx context.Context, device int64, cut Cut) error {
+func (t *tx) keepTail(ctx context.Context, device int64, cut oplog.Cut) error {
 	last := uint64(maxSeq)
 	if core.DeviceID(cut.Device) != t.meta.self {
 		if was, err := one(ctx, t, `SELECT last FROM former WHERE device = ?`, []any{device}, &last); err != nil || !was {
@@ -175,7 +172,7 @@ func (t *tx) keepTail(ctx context.Context, device int64, cut Cut) error {
 }
 
 // endAtCut makes the entry at the cut the log's last.
-func (t *tx) endAtCut(ctx context.Context, device int64, cut Cut) error {
+func (t *tx) endAtCut(ctx context.Context, device int64, cut oplog.Cut) error {
 	delete(t.logs, core.DeviceID(cut.Device))
 	t.logsMoved()
 	var clock oplog.Clock
@@ -183,7 +180,7 @@ func (t *tx) endAtCut(ctx context.Context, device int64, cut Cut) error {
 		return err
 	}
 	if t.grown != nil {
-		t.grown[cut.Device] = Held{Device: cut.Device, Seq: cut.At, Hash: cut.Hash}
+		t.grown[cut.Device] = oplog.Held{Device: cut.Device, Seq: cut.At, Hash: cut.Hash}
 	}
 	return t.exec(ctx, `UPDATE device SET seq = ?, hash = ?, clock = ?, revision = ? WHERE id = ?`,
 		cut.At, cut.Hash, clock, t.nextRevision(), device)
@@ -221,15 +218,15 @@ func (t *tx) dropEmpty(ctx context.Context) error {
 }
 
 // Cuts returns the proven forks, ordered by device.
-func (s *Store) Cuts(ctx context.Context) ([]Cut, error) {
-	var all []Cut
+func (s *Store) Cuts(ctx context.Context) ([]oplog.Cut, error) {
+	var all []oplog.Cut
 	err := s.readers.look(ctx, func(q querier) error {
 		mistaken, err := mistakenCuts(ctx, q)
 		if err != nil {
 			return err
 		}
 		return q.each(ctx, `SELECT device.key, fork.at, fork.hash FROM fork JOIN device ON device.id = fork.device ORDER BY device.key`, nil, func(scan scanner) error {
-			var c Cut
+			var c oplog.Cut
 			err := scan(&c.Device, &c.At, &c.Hash)
 			if !slices.Contains(mistaken, c.Device) {
 				all = append(all, c)
@@ -269,13 +266,13 @@ func proofOf(ctx context.Context, q querier, device int64) (a, b *oplog.Run, err
 }
 
 // cutOf returns a log's fork point, or false if it has none.
-func (t *tx) cutOf(ctx context.Context, device int64) (cut Cut, ok bool, err error) {
+func (t *tx) cutOf(ctx context.Context, device int64) (cut oplog.Cut, ok bool, err error) {
 	ok, err = one(ctx, t, `SELECT at, hash FROM fork WHERE device = ?`, []any{device}, &cut.At, &cut.Hash)
 	return cut, ok, err
 }
 
 // upToCut drops the entries after the cut from a verified run.
-func upToCut(v oplog.Verified, cut Cut) (oplog.Verified, error) {
+func upToCut(v oplog.Verified, cut oplog.Cut) (oplog.Verified, error) {
 	if v.Tip.Seq <= cut.At {
 		return v, nil
 	}
@@ -351,8 +348,8 @@ func (t *tx) giveWay(ctx context.Context, p *proof) error {
 }
 
 // lastCommon returns the last entry that the runs share with the stored log, or zero if they share none or all.
-func (t *tx) lastCommon(ctx context.Context, device int64, runs []*oplog.Run) (Cut, error) {
-	var common Cut
+func (t *tx) lastCommon(ctx context.Context, device int64, runs []*oplog.Run) (oplog.Cut, error) {
+	var common oplog.Cut
 	for _, run := range runs {
 		at := oplog.Position{Device: run.Device, Seq: run.First, Prev: run.Prev}
 		for i := 0; at.Seq <= maxSeq; i++ {
@@ -361,7 +358,7 @@ func (t *tx) lastCommon(ctx context.Context, device int64, runs []*oplog.Run) (C
 				if err != nil || !same {
 					return common, err
 				}
-				common = Cut{Device: run.Device, At: at.Seq - 1, Hash: at.Prev}
+				common = oplog.Cut{Device: run.Device, At: at.Seq - 1, Hash: at.Prev}
 			}
 			if i == len(run.Records) {
 				break
@@ -369,11 +366,11 @@ func (t *tx) lastCommon(ctx context.Context, device int64, runs []*oplog.Run) (C
 			at.Prev, at.Seq = at.Hash(run.Records[i].Body), at.Seq+1
 		}
 	}
-	return Cut{}, nil
+	return oplog.Cut{}, nil
 }
 
 // truncateLocalLog truncates the local log at end, so that the later sequence numbers can be used again.
-func (t *tx) truncateLocalLog(ctx context.Context, log deviceLog, end Cut, self *identity.Device) error {
+func (t *tx) truncateLocalLog(ctx context.Context, log deviceLog, end oplog.Cut, self *identity.Device) error {
 	if log.tip.Seq == end.At {
 		return nil
 	}
@@ -431,7 +428,7 @@ func (s *Store) Redate(ctx context.Context) (due bool, err error) {
 		if err != nil {
 			return err
 		}
-		if err := t.truncateLocalLog(ctx, log, Cut{Device: self.ID()}, self); err != nil {
+		if err := t.truncateLocalLog(ctx, log, oplog.Cut{Device: self.ID()}, self); err != nil {
 			return err
 		}
 		if err := t.exec(ctx, `DELETE FROM tail WHERE device = ?`, log.number); err != nil {

@@ -16,7 +16,7 @@ import (
 // settingForked names the key of this folder whose fork was proven last.
 const settingForked = "identity.forked"
 
-func (t *tx) noteOwnFork(ctx context.Context, cut Cut) error {
+func (t *tx) noteOwnFork(ctx context.Context, cut oplog.Cut) error {
 	device := core.DeviceID(cut.Device)
 	if cut.At == 0 || t.redating || device != t.meta.self && !slices.Contains(t.sys.EarlierKeys(t.meta.self), device) {
 		return nil

@@ -75,7 +75,7 @@ func (t *tx) forkAtStart(ctx context.Context, log deviceLog, a, b *oplog.Run) (x
 	case ours.run.Last() != log.tip.Seq: // the rest does not fit in a proof, and may be work
 		return nil, nil, nil
 	}
-	if err := t.truncateLog(ctx, log, Cut{Device: a.Device}); err != nil {
+	if err := t.truncateLog(ctx, log, oplog.Cut{Device: a.Device}); err != nil {
 		return nil, nil, err
 	}
 	if err := t.fold(ctx); err != nil {
@@ -133,7 +133,7 @@ func (t *tx) liftCut(ctx context.Context, number int64, device oplog.DeviceID) e
 }
 
 // cutBefore returns the cut that applies to a received run. A valid first run ends a mistaken cut.
-func (t *tx) cutBefore(ctx context.Context, number int64, run *oplog.Run) (Cut, bool, error) {
+func (t *tx) cutBefore(ctx context.Context, number int64, run *oplog.Run) (oplog.Cut, bool, error) {
 	cut, forked, err := t.cutOf(ctx, number)
 	if err != nil || !forked || cut.At > 0 || run.First != 1 {
 		return cut, forked, err

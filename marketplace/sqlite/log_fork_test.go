@@ -95,7 +95,7 @@ func TestForkCutsTheLogEverywhere(t *testing.T) {
 		expect.Equal(t, cut.Device, proof[0].Device, i)
 		expect.Equal(t, cut.At, proof[0].First-1, i)
 		expect.Equal(t, cut.Hash, proof[0].Prev, i)
-		expect.Equal(t, left, sqlite.Held{Device: cut.Device, Seq: cut.At, Hash: cut.Hash}, i)
+		expect.Equal(t, left, oplog.Held{Device: cut.Device, Seq: cut.At, Hash: cut.Hash}, i)
 		again, _, err := s.Fork(ctx, proof[0], proof[1])
 		expect.NoError(t, err, i)
 		expect.Equal(t, again, cut, i)

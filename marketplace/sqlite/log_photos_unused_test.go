@@ -32,7 +32,7 @@ const photoPattern = "the pixels of an attic with a skylight "
 var photoBytes = bytes.Repeat([]byte(photoPattern), 500)
 
 func newAlbum(t *testing.T) *album {
-	a := &album{t: t, c: &clock{markettest.Start}, dirs: []string{t.TempDir(), t.TempDir()}}
+	a := &album{t: t, c: &clock{now: markettest.Start}, dirs: []string{t.TempDir(), t.TempDir()}}
 	a.founder = foundIn(t, a.dirs[0], a.c)
 	a.host = invite(t, a.founder, a.c, a.dirs[1], "Siân Rees", "RA2", core.RoleHost)
 	even(t, a.founder, a.host)

@@ -264,13 +264,10 @@ func (s *Store) private(ctx context.Context, q querier, row int64) (p oplog.Priv
 	return p, true, nil
 }
 
-// Place is an entry's position in its log.
-type Place = oplog.Place
-
 // Owed returns up to limit entries whose private part is missing and may be on a peer. Each call continues after the
 // last, so that parts which no peer has do not block the rest.
-func (s *Store) Owed(ctx context.Context, limit int) ([]Place, error) {
-	var refs []Place
+func (s *Store) Owed(ctx context.Context, limit int) ([]oplog.Place, error) {
+	var refs []oplog.Place
 	after := s.owedAfter.Load()
 	err := s.readers.look(ctx, func(q querier) error {
 		today := oplog.DayOf(s.now())
@@ -282,7 +279,7 @@ func (s *Store) Owed(ctx context.Context, limit int) ([]Place, error) {
 						return err
 					}
 					id, err := deviceKey(ctx, q, deviceOfRow(row))
-					refs = append(refs, Place{Device: oplog.DeviceID(id), Seq: seqOfRow(row)})
+					refs = append(refs, oplog.Place{Device: oplog.DeviceID(id), Seq: seqOfRow(row)})
 					s.owedAfter.Store(row)
 					return err
 				})
@@ -301,7 +298,7 @@ func (s *Store) Owed(ctx context.Context, limit int) ([]Place, error) {
 
 // Part returns an entry's private part, or false if it is missing or erased. A hidden part is returned, because the
 // receiver goes by its own date.
-func (s *Store) Part(ctx context.Context, at Place) (part []byte, ok bool, err error) {
+func (s *Store) Part(ctx context.Context, at oplog.Place) (part []byte, ok bool, err error) {
 	err = s.readers.look(ctx, func(q querier) error {
 		row, err := entryRow(ctx, q, core.Ref{Device: core.DeviceID(at.Device), Seq: at.Seq})
 		if err != nil || row == 0 {
@@ -317,7 +314,7 @@ func (s *Store) Part(ctx context.Context, at Place) (part []byte, ok bool, err e
 
 // PutPart stores a private part that was owed. It ignores a part that is already stored, erased or expired. It fails
 // with Invalid if the part does not match its entry.
-func (s *Store) PutPart(ctx context.Context, at Place, part []byte) error {
+func (s *Store) PutPart(ctx context.Context, at oplog.Place, part []byte) error {
 	return s.write(ctx, func(t *tx) error {
 		row, err := entryRow(ctx, t, core.Ref{Device: core.DeviceID(at.Device), Seq: at.Seq})
 		if err != nil || row == 0 {

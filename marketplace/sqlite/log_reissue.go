@@ -252,7 +252,7 @@ const takenFor = 60
 
 // keepTaken saves the non-void entries after the cut that this machine did not write. The folder that wrote them may no
 // longer exist.
-func (t *tx) keepTaken(ctx context.Context, device int64, cut Cut) error {
+func (t *tx) keepTaken(ctx context.Context, device int64, cut oplog.Cut) error {
 	var body []byte
 	if found, err := one(ctx, t, `SELECT body FROM entry WHERE id = ?`, []any{rowID(device, cut.At+1)}, &body); err != nil || !found {
 		return err

@@ -373,7 +373,7 @@ func TestAStolenKeyGoesOnUnderNoOther(t *testing.T) {
 	host := invite(t, founder, c, dir, "Siân Rees", "RA2", core.RoleRegistrar)
 	even(t, founder, host)
 	lost := host.Device()
-	theirs := &clock{c.now}
+	theirs := &clock{now: c.now}
 	_, thief, _ := twins(t, host, dir, theirs)
 	c.now = c.now.Add(2 * time.Hour)
 	do(t, founder, members.RevokeDevice{Device: lost, Reason: core.ReasonLost})
@@ -539,7 +539,7 @@ func TestRenewKeepsACalendarThatWaits(t *testing.T) {
 
 func TestAnotherMachineNeedsAnotherKey(t *testing.T) {
 	ctx := context.Background()
-	dir, c := t.TempDir(), &clock{time.Now()}
+	dir, c := t.TempDir(), &clock{now: time.Now()}
 	f := founding(c.now)
 	s, err := sqlite.Found(ctx, dir, f, sqlite.Options{Now: c.Now, MachineID: "first"})
 	if err != nil {

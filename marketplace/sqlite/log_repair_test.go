@@ -105,7 +105,7 @@ func (p *mishap) repair(s *sqlite.Store, dateAgreed bool) (newKey bool) {
 	return s.Device() != was
 }
 
-func (p *mishap) readsName() bool { return p.page(p.lead).Personal.Given != "" }
+func (p *mishap) readsName() bool { return p.unfilteredPage(p.lead).Personal.Given != "" }
 
 // holdsName reports whether the guest's encrypted details are on a computer's disk.
 func (p *mishap) holdsName(s *sqlite.Store) bool {

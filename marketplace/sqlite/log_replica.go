@@ -11,22 +11,19 @@ import (
 	"settle.example/settle/sync/oplog"
 )
 
-// Held is the head of a device's log.
-type Held = oplog.Held
-
 // Heads says how far each device's log is held, ordered by device.
-func (s *Store) Heads(ctx context.Context) ([]Held, error) {
-	return get(ctx, s.readers.look, func(q querier) ([]Held, error) {
+func (s *Store) Heads(ctx context.Context) ([]oplog.Held, error) {
+	return get(ctx, s.readers.look, func(q querier) ([]oplog.Held, error) {
 		return collect(ctx, q, `SELECT key, seq, hash FROM device WHERE seq > 0 ORDER BY key`, nil,
-			func(h *Held) []any { return []any{&h.Device, &h.Seq, &h.Hash} })
+			func(h *oplog.Held) []any { return []any{&h.Device, &h.Seq, &h.Hash} })
 	})
 }
 
 // Moved is a log that grew or was truncated. Forked means that a proven fork ends it at Cut.
 type Moved struct {
-	Held
+	oplog.Held
 	Forked bool
-	Cut    Cut
+	Cut    oplog.Cut
 }
 
 // MovedSince returns the logs that changed after a revision (all of them for -1), ordered by device, and the revision
@@ -185,7 +182,7 @@ func (s *Store) Recipients(ctx context.Context) ([]identity.Recipient, error) {
 }
 
 // HashAt returns an entry's hash, or zero if it is not stored.
-func (s *Store) HashAt(ctx context.Context, at Place) (hash oplog.Hash, err error) {
+func (s *Store) HashAt(ctx context.Context, at oplog.Place) (hash oplog.Hash, err error) {
 	err = s.readers.look(ctx, func(q querier) error {
 		row, err := entryRow(ctx, q, core.Ref{Device: core.DeviceID(at.Device), Seq: at.Seq})
 		if err != nil || row == 0 {

@@ -20,7 +20,7 @@ import (
 	"settle.example/settle/sync/oplog"
 )
 
-func heads(t testing.TB, s *sqlite.Store) []sqlite.Held {
+func heads(t testing.TB, s *sqlite.Store) []oplog.Held {
 	t.Helper()
 	all, err := s.Heads(context.Background())
 	if err != nil {
@@ -165,7 +165,7 @@ func TestOwedPartsComeLater(t *testing.T) {
 	if done, err := bare.Append(ctx, runs...); err != nil || len(done.Faults) > 0 {
 		t.Fatalf("append: %v %v", err, done.Faults)
 	}
-	var owed []sqlite.Place
+	var owed []oplog.Place
 	for {
 		some, err := bare.Owed(ctx, 2)
 		if err != nil {
@@ -181,14 +181,14 @@ func TestOwedPartsComeLater(t *testing.T) {
 			break
 		}
 	}
-	at := sqlite.Place{Device: oplog.DeviceID(key.Device), Seq: key.Seq}
+	at := oplog.Place{Device: oplog.DeviceID(key.Device), Seq: key.Seq}
 	if !slices.Contains(owed, at) || len(owed) < 4 {
 		t.Fatalf("owed are %v", owed)
 	}
 	if err := bare.PutPart(ctx, at, []byte("something else")); !errors.Is(err, core.ErrInvalid) {
 		t.Errorf("a part that was not promised: %v", err)
 	}
-	if err := bare.PutPart(ctx, sqlite.Place{Device: at.Device, Seq: 1 << 30}, []byte("x")); err != nil {
+	if err := bare.PutPart(ctx, oplog.Place{Device: at.Device, Seq: 1 << 30}, []byte("x")); err != nil {
 		t.Errorf("a part of an entry that is not here: %v", err)
 	}
 	for _, p := range owed {
@@ -344,7 +344,7 @@ func TestMovedSinceTellsWhatMoved(t *testing.T) {
 	founder, one, _, _, proof := copied(t)
 	all, seen, err := founder.MovedSince(ctx, -1)
 	expect.NoError(t, err)
-	expect.Equal(t, slices.EqualFunc(all, heads(t, founder), func(m sqlite.Moved, h sqlite.Held) bool { return m.Held == h && !m.Forked }), true)
+	expect.Equal(t, slices.EqualFunc(all, heads(t, founder), func(m sqlite.Moved, h oplog.Held) bool { return m.Held == h && !m.Forked }), true)
 	moved := func() []sqlite.Moved {
 		t.Helper()
 		m, now, err := founder.MovedSince(ctx, seen)

@@ -215,6 +215,7 @@ func fill(tb testing.TB, s *sqlite.Store, random *rand.Rand, runs []*oplog.Run) 
 	}
 }
 
+// digest returns the hash of a store's folded state.
 func digest(tb testing.TB, s *sqlite.Store) string {
 	tb.Helper()
 	d, err := s.Digest(context.Background())

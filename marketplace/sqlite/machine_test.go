@@ -54,7 +54,7 @@ func TestDiskFull(t *testing.T) {
 }
 
 func TestRaceLockedTooLong(t *testing.T) {
-	dir, c := t.TempDir(), &clock{time.Now()}
+	dir, c := t.TempDir(), &clock{now: time.Now()}
 	s := foundIn(t, dir, c)
 	other, err := sqlite.Open(context.Background(), dir, sqlite.Options{Now: c.Now})
 	if err != nil {
@@ -85,7 +85,7 @@ func TestRaceLockedTooLong(t *testing.T) {
 
 func TestNewerSchema(t *testing.T) {
 	dir := t.TempDir()
-	s := foundIn(t, dir, &clock{time.Now()})
+	s := foundIn(t, dir, &clock{now: time.Now()})
 	if err := s.Close(); err != nil {
 		t.Fatal(err)
 	}
@@ -99,7 +99,7 @@ func TestNewerSchema(t *testing.T) {
 
 func TestRaceOlderRulesAreFoldedAnew(t *testing.T) {
 	dir := t.TempDir()
-	s := foundIn(t, dir, &clock{time.Now()})
+	s := foundIn(t, dir, &clock{now: time.Now()})
 	do(t, s, pair())
 	want := digest(t, s)
 	if err := s.Close(); err != nil {
@@ -119,7 +119,7 @@ func TestRaceOlderRulesAreFoldedAnew(t *testing.T) {
 
 // TestRaceTwoWriters lets two stores on one folder act at the same time: one log comes of it.
 func TestRaceTwoWriters(t *testing.T) {
-	dir, c := t.TempDir(), &clock{time.Now()}
+	dir, c := t.TempDir(), &clock{now: time.Now()}
 	s := foundIn(t, dir, c)
 	start := length(t, s)
 	other, err := sqlite.Open(context.Background(), dir, sqlite.Options{Now: c.Now})
@@ -151,7 +151,7 @@ func TestRaceTwoWriters(t *testing.T) {
 // TestRaceTwoProcesses lets two more processes act while this one does.
 func TestRaceTwoProcesses(t *testing.T) {
 	dir := t.TempDir()
-	s := foundIn(t, dir, &clock{time.Now()})
+	s := foundIn(t, dir, &clock{now: time.Now()})
 	start := length(t, s)
 	var processes sync.WaitGroup
 	for range 2 {
@@ -179,7 +179,7 @@ func TestRaceTwoProcesses(t *testing.T) {
 }
 
 func TestRaceLock(t *testing.T) {
-	dir, c := t.TempDir(), &clock{time.Now()}
+	dir, c := t.TempDir(), &clock{now: time.Now()}
 	s := foundIn(t, dir, c)
 	other, err := sqlite.Open(context.Background(), dir, sqlite.Options{Now: c.Now})
 	if err != nil {

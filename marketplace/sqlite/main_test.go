@@ -11,7 +11,7 @@ import (
 	"settle.example/settle/internal/test/expect"
 )
 
-// TestMain lets the test binary act as other processes on the same folder (see child_test.go), and checks that no
+// TestMain lets the test binary act as other processes on the same folder (see child), and checks that no
 // goroutine outlives its store.
 func TestMain(m *testing.M) {
 	if act := os.Getenv(childEnv); act != "" {

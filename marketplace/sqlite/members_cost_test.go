@@ -32,7 +32,7 @@ func crowded(t *testing.T, theMembers int) (map[string]*sqlite.Store, *clock) {
 			l.world.Founder.Do(members.RevokeDevice{Device: host.ID, Reason: core.ReasonLeft})
 		}
 	}
-	registrar, c := hosted(t, l.filled(t), l), &clock{l.world.Now()}
+	registrar, c := hosted(t, l.filled(t), l), &clock{now: l.world.Now()}
 	all := map[string]*sqlite.Store{
 		"registrar": registrar,
 		"lead":      invite(t, registrar, c, t.TempDir(), "Tom Price", "RA2", core.RoleLead),

@@ -25,6 +25,7 @@ func (p *mailing) leaveEarly() {
 	p.do(p.lead, bookings.MarkLeft{Booking: p.booking, On: p.dates.From + 3})
 }
 
+// trustPays returns the command that makes the trust pay for the booking.
 func (p *mailing) trustPays() command.Command {
 	return payment.Set{Booking: p.booking, Terms: core.PaymentTerms{Payer: core.PayerTrust}}
 }

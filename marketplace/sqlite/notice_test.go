@@ -27,6 +27,7 @@ type mailing struct {
 	node *sqlite.Store
 }
 
+// newMailing returns a copy of the plan and its node for one test.
 func newMailing(t *testing.T) *mailing {
 	p := &mailing{plan: &plan{t: t}}
 	setUpOnce(t, "mailing", func() {
@@ -38,6 +39,7 @@ func newMailing(t *testing.T) *mailing {
 	return p
 }
 
+// do runs a command, shares it through the node and returns the ID of what it began.
 func (p *mailing) do(s *sqlite.Store, c command.Command) core.ID {
 	p.t.Helper()
 	id := do(p.t, s, c).Began[0]
@@ -46,6 +48,7 @@ func (p *mailing) do(s *sqlite.Store, c command.Command) core.ID {
 	return id
 }
 
+// due returns the emails that the node would send now.
 func (p *mailing) due() []notice.Email { return sure(p.node.DueEmails(p.t.Context(), 0)) }
 
 // sends expects one email, and no more once it is recorded.
@@ -66,6 +69,7 @@ func (p *mailing) sends(words ...string) {
 	expect.Len(p.t, p.due(), 0)
 }
 
+// request asks for the room for a second guest, from the day that the first one leaves.
 func (p *mailing) request() core.ID {
 	dates := core.Range{From: p.dates.To, To: p.dates.To + 28}
 	guest := p.do(p.lead, nurse(dates.From, "Adaeze", "Second", func(a *arrivals.RecordArrival) { a.Facts.Org = "RXX" }))
@@ -80,6 +84,7 @@ func (p *mailing) states(about core.ID) string {
 	return strings.Join(all, ", ")
 }
 
+// wait lets some hours pass.
 func (p *mailing) wait(hours time.Duration) { p.c.now = p.c.now.Add(hours * time.Hour) }
 
 var mailings = map[string]func(*mailing){

@@ -12,7 +12,6 @@ import (
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/nights"
 	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/rooms"
 )
@@ -31,7 +30,7 @@ func TestAHostsMoneyAddsUp(t *testing.T) {
 	for seed := range uint64(12) {
 		h := &rentHistory{t: t, random: rand.New(rand.NewPCG(seed, 2)), org: "RA2"}
 		h.store, h.clock = found(t)
-		h.clock.runOn(t, int(nights.TaxYear(h.today()).To-h.today())-25, h.store)
+		h.clock.runOn(t, int(command.TaxYearOf(h.today()).To-h.today())-25, h.store)
 		h.began = h.today()
 		guests := map[core.ID][]core.ID{}
 		book := func() {
@@ -75,7 +74,7 @@ func TestAHostsMoneyAddsUp(t *testing.T) {
 				"no payer": y.NoPayer, "earlier": y.Earlier,
 			} {
 				expect.Equal(t, sum > 0 && sum < 1_00, false, "only rounding", seed, part, y)
-				if sum > 0 && nights.TaxYear(h.today()).From > h.began {
+				if sum > 0 && command.TaxYearOf(h.today()).From > h.began {
 					seen[part] = true
 				}
 			}

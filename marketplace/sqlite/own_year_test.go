@@ -5,16 +5,17 @@ import (
 
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/nights"
 	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite"
 )
 
+// earnedThisYear returns a host's rent in the current tax year.
 func earnedThisYear(t *testing.T, s *sqlite.Store, today core.Date) core.Pence {
 	for _, y := range sure(s.HostYears(t.Context(), core.ID{})) {
-		if y.From == nights.TaxYear(today).From {
+		if y.From == command.TaxYearOf(today).From {
 			return y.Earned + y.OtherEarned
 		}
 	}

@@ -16,7 +16,7 @@ import (
 // TestWhatRootMakesIsTheOwners works in the folder of another account, as far as this one may: all that it makes there the
 // other can open.
 func TestWhatRootMakesIsTheOwners(t *testing.T) {
-	dir, c := t.TempDir(), &clock{markettest.Start}
+	dir, c := t.TempDir(), &clock{now: markettest.Start}
 	owner := os.Getuid()
 	if owner == 0 {
 		owner = 4711

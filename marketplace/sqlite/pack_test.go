@@ -17,7 +17,7 @@ import (
 // TestPartsThatCameTogether follows private parts that lie in one row: each is served, goes on its own day and leaves the
 // others alone.
 func TestPartsThatCameTogether(t *testing.T) {
-	ctx, c := context.Background(), &clock{markettest.Start}
+	ctx, c := context.Background(), &clock{now: markettest.Start}
 	s := foundIn(t, t.TempDir(), c)
 	titles := map[string]core.Date{"Gorseberry cottage tour": 30, "Elderflower lane tour": 0, "Hawthorn hill tour": 60}
 	for title, days := range titles {
@@ -71,7 +71,7 @@ func TestPartsThatCameTogether(t *testing.T) {
 
 // A hostile machine may sign entries whose private parts are empty: they are stored as any other.
 func TestEmptyPartsAreStored(t *testing.T) {
-	ctx, c := context.Background(), &clock{markettest.Start}
+	ctx, c := context.Background(), &clock{now: markettest.Start}
 	s := foundIn(t, t.TempDir(), c)
 	system := systemOf(t, s)
 	d, err := identity.New()
@@ -99,7 +99,7 @@ func TestEmptyPartsAreStored(t *testing.T) {
 	expect.NoError(t, err)
 	expect.Equal(t, done.Entries, 3)
 	expect.Len(t, done.Faults, 0)
-	if part, ok, err := s.Part(ctx, sqlite.Place{Device: d.ID(), Seq: 2}); err != nil || !ok || len(part) > 0 {
+	if part, ok, err := s.Part(ctx, oplog.Place{Device: d.ID(), Seq: 2}); err != nil || !ok || len(part) > 0 {
 		t.Errorf("the second is %x, %v (%v)", part, ok, err)
 	}
 }
@@ -112,7 +112,7 @@ func TestADamagedPackIsFound(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			from, dir := lived(t, t.TempDir()), t.TempDir()
-			c := &clock{markettest.Start}
+			c := &clock{now: markettest.Start}
 			s, err := sqlite.Follow(context.Background(), dir, systemOf(t, from), false, sqlite.Options{Now: c.Now})
 			if err != nil {
 				t.Fatal(err)

@@ -36,13 +36,13 @@ func (s *Store) Landmarks(ctx context.Context) (marks computer.Landmarks, err er
 type knownRemovals struct {
 	members int64
 	on      core.Date
-	places  []Place
+	places  []oplog.Place
 	devices map[oplog.DeviceID]bool
 }
 
 // RecentRemovals returns [computer.Landmarks.Removals] and the removed computers, unless all the removals are old.
 // The caller must not change either.
-func (s *Store) RecentRemovals(ctx context.Context) (places []Place, removed map[oplog.DeviceID]bool, _ error) {
+func (s *Store) RecentRemovals(ctx context.Context) (places []oplog.Place, removed map[oplog.DeviceID]bool, _ error) {
 	known := s.removals.Load()
 	err := s.readers.look(ctx, func(q querier) error {
 		now := core.InstantOf(s.now())
@@ -60,7 +60,7 @@ func (s *Store) RecentRemovals(ctx context.Context) (places []Place, removed map
 			return err
 		}
 		for id, seq := range marks.Removals {
-			known.places = append(known.places, Place{Device: oplog.DeviceID(id), Seq: seq})
+			known.places = append(known.places, oplog.Place{Device: oplog.DeviceID(id), Seq: seq})
 		}
 		for id := range marks.RemovedAt {
 			known.devices[oplog.DeviceID(id)] = admissionOf(a.sys, id) == AdmissionRevoked
@@ -75,7 +75,7 @@ func (s *Store) RecentRemovals(ctx context.Context) (places []Place, removed map
 }
 
 // BeforeLetters returns the last entry of a log, up to a place, that is not a letter.
-func (s *Store) BeforeLetters(ctx context.Context, at Place) (seq uint64, err error) {
+func (s *Store) BeforeLetters(ctx context.Context, at oplog.Place) (seq uint64, err error) {
 	err = s.readers.look(ctx, func(q querier) error {
 		_, err := one(ctx, q, `SELECT e.id - (d.id << 40) FROM device d CROSS JOIN entry e CROSS JOIN aggregate g ON g.id = e.aggregate
 			WHERE d.key = ? AND e.id BETWEEN d.id << 40 AND (d.id << 40 | ?) AND g.kind <> {aggregate: letter}

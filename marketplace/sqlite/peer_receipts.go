@@ -21,7 +21,7 @@ const (
 
 // NoteReceipts records what other computers said that they held, at a time by the wall clock. Heads of another history
 // are left out.
-func (s *Store) NoteReceipts(ctx context.Context, route computer.Route, made time.Time, held map[oplog.DeviceID][]Held) error {
+func (s *Store) NoteReceipts(ctx context.Context, route computer.Route, made time.Time, held map[oplog.DeviceID][]oplog.Held) error {
 	news := false
 	err := s.writeLazy(ctx, func(t *tx) error {
 		for from, heads := range held {
@@ -48,7 +48,7 @@ func (s *Store) NoteReceipts(ctx context.Context, route computer.Route, made tim
 }
 
 // noteReceipt reports whether the receipt could change a task.
-func (t *tx) noteReceipt(ctx context.Context, from core.DeviceID, next computer.Receipt, heads []Held) (bool, error) {
+func (t *tx) noteReceipt(ctx context.Context, from core.DeviceID, next computer.Receipt, heads []oplog.Held) (bool, error) {
 	was, err := receiptOf(ctx, t, from)
 	if err != nil {
 		return false, err
@@ -68,7 +68,7 @@ func (t *tx) noteReceipt(ctx context.Context, from core.DeviceID, next computer.
 	case next.Made > was.Made || next.Made < was.Made && next.Made <= now: // one from the future is news only once
 		next.Heard = min(next.Made, now)
 	}
-	knowsUs := slices.ContainsFunc(heads, func(h Held) bool { return core.DeviceID(h.Device) == t.meta.self })
+	knowsUs := slices.ContainsFunc(heads, func(h oplog.Held) bool { return core.DeviceID(h.Device) == t.meta.self })
 	if next.Route == computer.ByHand && !knowsUs { // an invitation's records do not show how its sender shares
 		next.Route = ""
 	}
@@ -80,7 +80,7 @@ func (t *tx) noteReceipt(ctx context.Context, from core.DeviceID, next computer.
 // markHash is the part of an entry's hash that a mark keeps.
 const markHash = "hex(substr(e.hash, 1, 8))"
 
-func marksOf(ctx context.Context, q querier, heads []Held) (map[int64]computer.LogMark, error) {
+func marksOf(ctx context.Context, q querier, heads []oplog.Held) (map[int64]computer.LogMark, error) {
 	marks := map[int64]computer.LogMark{}
 	for _, h := range heads {
 		var log int64

@@ -17,7 +17,7 @@ const settingAhead = "sharing.ahead"
 type headsAhead map[string]map[string]uint64
 
 // NoteAhead records which of the heads in a member's file this computer has not reached.
-func (s *Store) NoteAhead(ctx context.Context, from oplog.DeviceID, heads []Held) error {
+func (s *Store) NoteAhead(ctx context.Context, from oplog.DeviceID, heads []oplog.Held) error {
 	here, err := s.Vector(ctx)
 	if err != nil {
 		return err

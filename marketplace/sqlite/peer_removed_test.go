@@ -25,6 +25,7 @@ func readsToday(t *testing.T, s *sqlite.Store, kind core.TaskKind, want int) []c
 	return of
 }
 
+// personAt returns the user of a store.
 func personAt(t *testing.T, s *sqlite.Store) core.ID {
 	t.Helper()
 	me, err := s.Me(t.Context())
@@ -169,6 +170,7 @@ func TestWhatAForkCutIsOfferedUntilItIsWrittenAgain(t *testing.T) {
 	}
 }
 
+// evenAll brings stores up to date with each other, through a hub.
 func evenAll(t *testing.T, hub *sqlite.Store, others ...*sqlite.Store) {
 	t.Helper()
 	for _, s := range others {

@@ -30,6 +30,7 @@ type plan struct {
 	dates               core.Range
 }
 
+// newPlan returns a copy of the plan for one test.
 func newPlan(t *testing.T) *plan {
 	p := &plan{t: t}
 	setUpOnce(t, "plan", func() {
@@ -46,22 +47,25 @@ func newPlan(t *testing.T) *plan {
 	return p
 }
 
-// fieldsAnd lists the results for setUpOnce.
+// fieldsAnd lists the results for [setUpOnce].
 func (p *plan) fieldsAnd(more ...any) []any {
 	return append(more, &p.founder, &p.lead, &p.host, &p.room, &p.offer, &p.guest, &p.booking, &p.dates)
 }
 
+// meet brings the three computers up to date, and lets a minute pass.
 func (p *plan) meet() {
 	evenAll(p.t, p.founder, p.lead, p.host)
 	p.c.now = p.c.now.Add(time.Minute)
 }
 
+// do runs a command, shares it and returns the ID of what it began.
 func (p *plan) do(s *sqlite.Store, c command.Command) core.ID {
 	p.t.Helper()
 	defer p.meet()
 	return do(p.t, s, c).Began[0]
 }
 
+// book confirms a room for the guest and the plan's dates.
 func (p *plan) book(host *sqlite.Store, room core.ID) core.ID {
 	p.meet()
 	id := p.do(p.lead, bookings.RequestBooking{Room: room, Arrivals: []core.ID{p.guest}, Dates: p.dates})
@@ -70,6 +74,7 @@ func (p *plan) book(host *sqlite.Store, room core.ID) core.ID {
 	return id
 }
 
+// sure returns v, and panics if there is an error.
 func sure[T any](v T, err error) T {
 	if err != nil {
 		panic(err)
@@ -86,18 +91,22 @@ func (p *plan) reads(s *sqlite.Store, words string) []command.Way {
 	return tasks[i].Ways()
 }
 
+// page returns the guest's page, as a store shows it.
 func (p *plan) page(s *sqlite.Store) arrivals.ArrivalDetail {
-	return sure(sqlite.Unfiltered{Of: s}.ArrivalDetail(p.t.Context(), p.guest))
+	return sure(s.ArrivalDetail(p.t.Context(), p.guest))
 }
 
+// stay returns the booking's page, as a store shows it.
 func (p *plan) stay(s *sqlite.Store) bookings.BookingDetail {
 	return sure(s.BookingDetail(p.t.Context(), p.booking))
 }
 
+// lift returns the host's first match.
 func (p *plan) lift() *volunteers.PairingRow {
 	return &sure(p.host.Pairings(p.t.Context(), volunteers.PairingFilter{}))[0]
 }
 
+// change edits the guest's record on a store.
 func (p *plan) change(by *sqlite.Store, edit func(*arrivals.ArrivalSeen)) {
 	d := p.page(by)
 	seen := d.Seen()
@@ -105,6 +114,7 @@ func (p *plan) change(by *sqlite.Store, edit func(*arrivals.ArrivalSeen)) {
 	p.do(by, arrivals.ChangeArrival{Arrival: p.guest, Facts: seen.Facts, Personal: &seen.Personal})
 }
 
+// equal expects 2 values to be the same, and lets the test continue if they are not.
 func (p *plan) equal(got, want any) {
 	p.t.Helper()
 	if got != want {
@@ -367,7 +377,7 @@ var plans = map[string]func(*plan){
 	},
 	"a buddy has a place again twelve weeks on": func(p *plan) {
 		offer := p.do(p.host, volunteers.MakeOffer{Facts: core.OfferFacts{Kind: core.OfferBuddy, Capacity: 1}})
-		for _, guest := range []core.ID{p.guest, theArrival(p.t, p.lead, &clock{p.c.now.AddDate(0, 0, 90)}, "RXX")} {
+		for _, guest := range []core.ID{p.guest, theArrival(p.t, p.lead, &clock{now: p.c.now.AddDate(0, 0, 90)}, "RXX")} {
 			p.do(p.host, volunteers.AnswerPairing{Pairing: p.do(p.lead, volunteers.AskVolunteer{Offer: offer, Arrival: guest}), Accept: true})
 		}
 		for days, want := range map[core.Date]int{30: 0, 180: 1} {

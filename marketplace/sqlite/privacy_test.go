@@ -38,7 +38,7 @@ var secrets = map[string]string{
 // lived is a store in which everything that is sealed has been said.
 func lived(t testing.TB, dir string, change ...func(*sqlite.Founding)) *sqlite.Store {
 	t.Helper()
-	c := &clock{markettest.Start}
+	c := &clock{now: markettest.Start}
 	s := foundIn(t, dir, c, change...)
 	today := core.DateOf(c.now)
 	home := do(t, s, rooms.AddHome{LodgerLimit: 2, Address: secrets["address (class B)"]}).Began[0]
@@ -173,7 +173,7 @@ func TestTheGrepFinds(t *testing.T) {
 
 // TestPastItsDate lets the day of deletion pass, and looks for the text in every file.
 func TestPastItsDate(t *testing.T) {
-	dir, c := t.TempDir(), &clock{markettest.Start}
+	dir, c := t.TempDir(), &clock{now: markettest.Start}
 	s := foundIn(t, dir, c)
 	const title = "Gorseberry cottage, first floor"
 	do(t, s, drafts{{

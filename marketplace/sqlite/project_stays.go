@@ -151,30 +151,40 @@ type unpacker struct {
 	bad      bool
 	words    map[string]string // interned strings
 	people   []core.ID         // shared by all rooms: stays keep slices of it
-	bookings []*core.Booking
+	groups   []string
+	bookings []core.Booking
+	pointers []*core.Booking // to bookings
 }
 
-// room fills r with a room and its bookings, whose cap policies are named by their rows.
-func (u *unpacker) room(packed []byte, policies map[int64]core.Ref, r *core.Room) error {
+// room returns a room and its bookings, whose cap policies are named by their rows. They are valid until the next call.
+func (u *unpacker) room(packed []byte, policies map[int64]core.Ref) (r core.Room, _ error) {
 	u.rest, u.bad = packed, false
+	u.groups, u.bookings, u.pointers = u.groups[:0], u.bookings[:0], u.pointers[:0]
 	r.ID, r.Facts.Home, r.Facts.Host = u.id(), u.id(), u.id()
 	r.Facts.Supply = core.Supply(u.number())
 	r.Facts.HostOrg = u.text()
-	n := 0
-	for ; len(u.rest) > 0 && !u.bad; n++ {
-		if n == len(u.bookings) {
-			u.bookings = append(u.bookings, &core.Booking{})
-		}
-		u.booking(policies, u.bookings[n])
+	for len(u.rest) > 0 && !u.bad {
+		u.bookings = append(u.bookings, u.booking(policies))
 	}
-	r.Bookings = u.bookings[:n]
+	for i := range u.bookings {
+		u.pointers = append(u.pointers, &u.bookings[i])
+	}
+	r.Bookings = u.pointers
 	if u.bad {
-		return errPacked
+		return r, errPacked
 	}
-	return nil
+	return r, nil
 }
 
-func (u *unpacker) booking(policies map[int64]core.Ref, b *core.Booking) {
+// update gives the last room's bookings what is not packed: their state now, and when their guests are due.
+func (u *unpacker) update(now core.Instant, dues map[core.ID][]core.Due) {
+	for i := range u.bookings {
+		u.bookings[i].State = u.bookings[i].StateAt(now) // an acceptance that lapsed earlier today plans no nights
+		u.bookings[i].Dues = dues[u.bookings[i].ID]
+	}
+}
+
+func (u *unpacker) booking(policies map[int64]core.Ref) (b core.Booking) {
 	b.ID = u.id()
 	b.Dates.From, b.Dates.To = u.date(), u.date()
 	b.Held.From, b.Held.To = u.date(), u.date()
@@ -185,26 +195,26 @@ func (u *unpacker) booking(policies map[int64]core.Ref, b *core.Booking) {
 	b.Included = core.Included(u.number())
 	b.Area = u.text()
 	b.Facts.GuestOrg = u.text()
-	b.Facts.Groups = append(b.Facts.Groups[:0], u.text())
+	u.groups = append(u.groups, u.text())
+	b.Facts.Groups = slices.Clip(u.groups[len(u.groups)-1:])
 	first := len(u.people)
 	for ids := u.take(uint64(len(core.ID{}))); len(ids) > 0; ids = ids[len(core.ID{}):] {
 		u.people = append(u.people, core.ID(ids[:len(core.ID{})]))
 	}
 	b.Facts.People = u.people[first:len(u.people):len(u.people)]
-	b.GuestsLeft = nil
 	for n := u.number(); n > 0 && !u.bad; n-- {
 		if place, on := u.number(), u.date(); place >= 0 && place < int64(len(b.Facts.People)) {
 			b.GuestsLeft = append(b.GuestsLeft, core.GuestLeft{Arrival: b.Facts.People[place], On: on})
 		}
 	}
 	b.Noted = u.notes()
-	b.Earlier, b.Late = nil, nil
 	for n := u.number(); n > 0 && !u.bad; n-- {
 		b.Earlier = append(b.Earlier, core.EarlierRent{Until: u.date(), Week: core.Pence(u.number()), Cap: policies[u.number()]})
 	}
 	for n := u.number(); n > 0 && !u.bad; n-- {
 		b.Late = append(b.Late, core.LateNights{Range: core.Range{From: u.date(), To: u.date()}, On: u.date()})
 	}
+	return b
 }
 
 // notes reads a stay's notes, or returns nil if it has none.
@@ -213,11 +223,11 @@ func (u *unpacker) notes() *core.StayNotes {
 	if on == 0 {
 		return nil
 	}
-	notes := &core.StayNotes{On: core.Date(on)}
+	notes := core.StayNotes{On: core.Date(on)}
 	for n := u.number(); n > 0 && !u.bad; n-- {
 		notes.Nights = append(notes.Nights, core.Range{From: u.date(), To: u.date()})
 	}
-	return notes
+	return &notes
 }
 
 func (u *unpacker) date() core.Date { return core.Date(u.number()) }

@@ -152,7 +152,7 @@ func (c *crowd) arrival() *core.Arrival {
 
 // big is a system at the size of the benchmarks, with 240 arrivals whose names are sealed to its own leads.
 func big(b *testing.B) (*sqlite.Store, *crowd) {
-	dir, c := os.Getenv(largeEnv), &clock{markettest.Start}
+	dir, c := os.Getenv(largeEnv), &clock{now: markettest.Start}
 	kept := dir != ""
 	if !kept {
 		dir = b.TempDir()

@@ -286,9 +286,10 @@ func (a *asking) booking(ctx context.Context, id core.ID) (*core.Room, *core.Boo
 	if b, err = a.landed(ctx, b); err != nil {
 		return nil, nil, err
 	}
-	return f.room, b, b.OpenChecks(func(ref core.Ref) (map[core.Field]string, error) {
+	b, err = b.WithChecksOpened(func(ref core.Ref) (map[core.Field]string, error) {
 		return a.s.opened(ctx, a.querier, ref)
 	})
+	return f.room, b, err
 }
 
 func (a *asking) fillCautions(ctx context.Context, d *bookings.BookingDetail, r *core.Room, b *core.Booking) (err error) {

@@ -52,7 +52,7 @@ func (s *Store) CountBookings(ctx context.Context, f bookings.BookingFilter) (in
 const shownStateAt = `iif(b.state = {booking: moved} AND ifnull(b.host, b.owner) = ?, CASE WHEN b.left_on = 0 THEN {booking: cancelled}
 	WHEN b.left_on < b.ends THEN {booking: ended_early} ELSE {booking: completed} END, ` + bookingStateAt + `)`
 
-// These mirror stayed.Dates, so that a list is filtered and sorted by the dates that it shows.
+// These mirror [bookings.ShownDates], so that a list is filtered and sorted by the dates that it shows.
 const (
 	stayBegan  = "b.arrived_on > 0 AND (b.left_on = 0 OR b.left_on > b.arrived_on)"
 	stayedFrom = "iif(" + stayBegan + ", b.arrived_on, b.starts)"

@@ -58,10 +58,11 @@ func (s *Store) CapPolicies(ctx context.Context) ([]rooms.CapPolicy, error) {
 
 // RoomsOver counts the live rooms whose rent a new cap would forbid, the areas with the most first.
 func (s *Store) RoomsOver(ctx context.Context, next rooms.SetCap) (rooms.CapPreview, error) {
-	policy := core.Cap{Percent: next.Percent, Areas: map[string]core.CapArea{}, Services: next.Services, HomesOnly: next.HomesOnly}
+	areas := map[string]core.CapArea{}
 	for _, a := range next.Areas {
-		policy.Areas[a.Area] = a
+		areas[a.Area] = a
 	}
+	policy := core.Cap{Percent: next.Percent, Areas: areas, Services: next.Services, HomesOnly: next.HomesOnly}
 	p := rooms.CapPreview{In: []rooms.AreaCount{}}
 	err := s.ask(ctx, func(a *asking) error {
 		const query = "SELECT r.area, r.included, r.week, iif(r.host IS NULL, r.supply, {supply: home}), count(*) FROM room r WHERE " +

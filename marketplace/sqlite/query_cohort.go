@@ -85,7 +85,7 @@ func (a *asking) fillMissing(ctx context.Context, p *cohort.Person, row int64, a
 	if err != nil {
 		return err
 	}
-	p.Work = cohort.WorkplaceIn(ref, p.Site, p.Org)
+	p.Work = rooms.Workplace(ref, p.Site, p.Org)
 	gaps, err := a.knownGaps(ctx, row, p.Arrival)
 	for _, g := range gaps {
 		if g.Kind != core.GapBed || !g.Holds.Has(a.now) || g.Cause == command.CauseNotCome || g.Cause == command.CauseStaying {

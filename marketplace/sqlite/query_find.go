@@ -6,6 +6,7 @@ import (
 	"math"
 	"slices"
 
+	"settle.example/settle/internal/measure"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/privacy/visibility"
@@ -418,10 +419,10 @@ func (f *finder) full(ctx context.Context, batch []candidate) (map[int64]bool, e
 // boxAround returns the bounding box of the cells within km of a place. Near a pole or the date line it spans all
 // longitudes.
 func boxAround(lat, lon, km float64) (south, north, west, east int32) {
-	dLat := degrees(km / bookings.EarthRadiusKM)
+	dLat := degrees(km / measure.EarthRadiusKM)
 	south, north = hundredths(math.Floor, lat-dLat, 90), hundredths(math.Ceil, lat+dLat, 90)
 	west, east = -18000, 18000
-	sinLon := math.Sin(min(km/bookings.EarthRadiusKM, math.Pi/2)) / math.Cos(radians(lat))
+	sinLon := math.Sin(min(km/measure.EarthRadiusKM, math.Pi/2)) / math.Cos(radians(lat))
 	if math.Abs(lat)+dLat >= 90 || sinLon >= 1 {
 		return south, north, west, east
 	}

@@ -187,11 +187,12 @@ func (f *finder) check(ctx context.Context, h *bookings.RoomHit, row command.Roo
 	if h.Clearance, err = f.roomClearance(ctx, row); err != nil {
 		return err
 	}
+	facts := *h.Facts()
+	facts.Outcode, facts.Cell = h.Outcode, h.Cell
 	p := bookings.Placement{
-		Room: &core.Room{Facts: *h.Facts(), Commutes: commutes}, Household: h.Household, Party: f.party, Nights: f.search.Dates, Now: f.now,
+		Room: &core.Room{Facts: facts, Commutes: commutes}, Household: h.Household, Party: f.party, Nights: f.search.Dates, Now: f.now,
 		Clearance: h.Clearance, AwayUntil: f.away[h.Room], Avoided: slices.Concat(f.avoided[row.Host], f.avoided[h.Room]),
 	}
-	p.Room.Facts.Outcode, p.Room.Facts.Cell = h.Outcode, h.Cell
 	p.Nights.From = max(p.Nights.From, f.today)
 	if p.MaybeTaken, err = (storeIndex{ctx, f.asking}).MaybeTaken(h.Room, row.Host); err != nil {
 		return err

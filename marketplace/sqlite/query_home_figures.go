@@ -82,9 +82,9 @@ func (a *asking) freeTonight(ctx context.Context) (int, error) {
 func (a *asking) nightsThisMonth(ctx context.Context) (int, error) {
 	y, m, _ := a.today.Time().Date()
 	month := core.Range{From: core.NewDate(y, m, 1), To: core.NewDate(y, m+1, 1)}
-	theNights := 0
+	slept := 0
 	err := a.eachStay(ctx, stayScope{since: month.From, held: true}, func(s *nights.Stay) {
-		theNights += max(0, s.Occupied().Clip(month).Nights())
+		slept += max(0, s.Occupied().Clip(month).Nights())
 	})
-	return theNights, err
+	return slept, err
 }

@@ -27,6 +27,7 @@ func date(y int, m time.Month, d int) core.Date { return core.NewDate(y, m, d) }
 
 // room is a room of the founder's own that is ready to go live, near the Royal Surrey County Hospital.
 func room(edit ...func(*rooms.ListRoom)) rooms.ListRoom {
+	tested := core.NewDate(2026, 10, 1)
 	c := rooms.ListRoom{
 		Facts: core.RoomFacts{
 			Outcode: "GU2", Cell: core.Cell{Lat: 5124, Lon: -61}, Area: "Guildford", Bed: core.BedDouble,
@@ -35,7 +36,7 @@ func room(edit ...func(*rooms.ListRoom)) rooms.ListRoom {
 		},
 		Words:   rooms.RoomWords{Title: "Quiet room near the hospital", Description: "On the second floor.", HouseRules: "No shoes indoors."},
 		Contact: rooms.RoomContact{Phone: "01632 960123", DoorNotes: "The blue door.", Email: "host@example.org"},
-		Safety:  rooms.RoomSafety{VouchedBy: "Ward manager", NoGas: true, SmokeAlarm: date(2026, 10, 1), COAlarm: date(2026, 10, 1), Electrical: date(2025, 3, 1)},
+		Safety:  rooms.RoomSafety{VouchedBy: "Ward manager", NoGas: true, SmokeAlarm: tested, COAlarm: tested, Electrical: core.NewDate(2025, 3, 1)},
 		Week:    11000, Live: true,
 	}
 	for _, f := range edit {
@@ -76,8 +77,6 @@ func must[T any](t testing.TB) func(v T, err error) T {
 		return v
 	}
 }
-
-func (c *clock) set(on core.Date) { c.now = on.Time().Add(9 * time.Hour) }
 
 // The main job on one machine: listed, found, asked for, accepted, confirmed, lived in, counted.
 func TestMainJobIsSeenInEveryQuery(t *testing.T) {

@@ -123,11 +123,11 @@ func (a *asking) turn(ctx context.Context, r *core.Room, b *core.Booking) (booki
 
 // Turns returns, by booking id, whom each booking is waiting for. It omits those that wait for nobody. Each room is
 // folded, so ask only for the bookings on screen.
-func (s *Store) Turns(ctx context.Context, theBookings []core.ID) (map[core.ID]bookings.Turn, error) {
+func (s *Store) Turns(ctx context.Context, ids []core.ID) (map[core.ID]bookings.Turn, error) {
 	turns := map[core.ID]bookings.Turn{}
 	err := s.ask(ctx, func(a *asking) error {
 		rooms := map[core.ID]*core.Room{}
-		for _, id := range theBookings {
+		for _, id := range ids {
 			if err := a.requireBooking(ctx, id); core.CodeOf(err) == core.NotAllowed {
 				continue
 			} else if err != nil {

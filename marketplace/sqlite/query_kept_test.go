@@ -19,7 +19,7 @@ import (
 
 // A store keeps journeys, plans and decrypted details between queries. None of that may show.
 func TestAnOpenStoreAnswersLikeOneJustOpened(t *testing.T) {
-	dir, c := t.TempDir(), &clock{markettest.Start}
+	dir, c := t.TempDir(), &clock{now: markettest.Start}
 	store := foundIn(t, withTables(t, dir), c, func(f *sqlite.Founding) { f.Roles |= core.RoleLead })
 	me, random := sure(store.Me(t.Context())), rand.New(rand.NewPCG(1, 0))
 	landing := func() core.ArrivalFacts {
@@ -73,7 +73,7 @@ func TestDetailsThatWereRolledBackAreNotRemembered(t *testing.T) {
 }
 
 func TestAKeptJourneyFollowsItsBedAndAnErasureElsewhere(t *testing.T) {
-	dir, c := t.TempDir(), &clock{markettest.Start}
+	dir, c := t.TempDir(), &clock{now: markettest.Start}
 	store := foundIn(t, withTables(t, dir), c, func(f *sqlite.Founding) { f.Roles |= core.RoleLead | core.RoleHost })
 	guest, lands := theArrival(t, store, c, ""), core.DateOf(c.now)+35
 	bed := lodging(t, store)

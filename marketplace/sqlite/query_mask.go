@@ -182,22 +182,28 @@ func (m *mask) apply(query string) string {
 
 func (m *mask) hides(guest core.ID) bool { return m != nil && slices.Contains(m.guests, guest) }
 
-// hideGuests takes the guests off the hidden agreements of a fresh fold. The nights and places stay taken.
+// hideGuests takes the guests off the hidden agreements of a fold. The nights and places stay taken.
 func (m *mask) hideGuests(f *folded) {
 	switch {
 	case m == nil:
 	case f.room != nil:
-		for _, b := range f.room.Bookings {
-			if slices.Contains(m.agreements, b.ID) {
-				b.Facts.People = make([]core.ID, len(b.Facts.People))
+		f.room = f.room.WithBookings(func(b *core.Booking) *core.Booking {
+			if !slices.Contains(m.agreements, b.ID) {
+				return b
 			}
-		}
+			nameless := *b
+			nameless.Facts.People = make([]core.ID, len(b.Facts.People))
+			return &nameless
+		})
 	case f.offer != nil:
-		for _, p := range f.offer.Pairings {
-			if slices.Contains(m.agreements, p.ID) {
-				p.Facts.Arrival = core.ID{}
+		f.offer = f.offer.WithPairings(func(p *core.Pairing) *core.Pairing {
+			if !slices.Contains(m.agreements, p.ID) {
+				return p
 			}
-		}
+			nameless := *p
+			nameless.Facts.Arrival = core.ID{}
+			return &nameless
+		})
 	}
 }
 

@@ -131,13 +131,21 @@ func (m *mask) fold(sys *core.System, kind core.AggregateKind, entries []storedE
 		return is
 	}
 	was := foldEntries(sys, kind, earlier)
-	for _, id := range m.frozen {
-		if old, now := was.booking(id), is.booking(id); old != nil && now != nil {
-			*now = *old
-		}
-		if old, now := was.pairing(id), is.pairing(id); old != nil && now != nil {
-			*now = *old
-		}
+	switch {
+	case is.room != nil:
+		is.room = is.room.WithBookings(func(b *core.Booking) *core.Booking {
+			if !m.isFrozen(b.ID) {
+				return b
+			}
+			return cmp.Or(was.booking(b.ID), b)
+		})
+	case is.offer != nil:
+		is.offer = is.offer.WithPairings(func(p *core.Pairing) *core.Pairing {
+			if !m.isFrozen(p.ID) {
+				return p
+			}
+			return cmp.Or(was.pairing(p.ID), p)
+		})
 	}
 	return is
 }

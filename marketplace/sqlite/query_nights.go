@@ -12,7 +12,7 @@ import (
 	"settle.example/settle/marketplace/privacy/visibility"
 )
 
-// Nights implements [query.Queries]. The rules of the ledger are NightsReport's.
+// Nights implements [query.Queries]. The rules of the ledger are in [nights.Report].
 func (s *Store) Nights(ctx context.Context, f nights.Filter) ([]nights.Row, error) {
 	var rows []nights.Row
 	err := s.ask(ctx, func(a *asking) error {
@@ -255,10 +255,7 @@ func (a *asking) eachStay(ctx context.Context, scope stayScope, take func(*night
 			return err
 		}
 	}
-	return a.eachBookedRoom(ctx, condition, args, func(r *core.Room) {
-		for _, b := range r.Bookings {
-			b.Dues = dues[b.ID]
-		}
+	return a.eachBookedRoom(ctx, condition, args, dues, func(r *core.Room) {
 		nights.EachStay(a.sys, r, a.today, takeShown)
 	})
 }
@@ -292,7 +289,7 @@ func (a *asking) setAsideUncapped(ctx context.Context, s *nights.Stay) error {
 }
 
 // eachBookedRoom reads the matching rows y into one reused Room, including the bookings that the user's mask hides.
-func (a *asking) eachBookedRoom(ctx context.Context, condition string, args []any, take func(*core.Room)) error {
+func (a *asking) eachBookedRoom(ctx context.Context, condition string, args []any, dues map[core.ID][]core.Due, take func(*core.Room)) error {
 	policies := make(map[int64]core.Ref, len(a.sys.Caps))
 	for i := range a.sys.Caps {
 		entry, err := entryRow(ctx, a.querier, a.sys.Caps[i].Ref)
@@ -308,12 +305,11 @@ func (a *asking) eachBookedRoom(ctx context.Context, condition string, args []an
 		if err := scan(&packed); err != nil {
 			return err
 		}
-		if err := u.room(packed, policies, &room); err != nil {
+		var err error
+		if room, err = u.room(packed, policies); err != nil {
 			return err
 		}
-		for _, b := range room.Bookings {
-			b.State = b.StateAt(a.now) // an acceptance that lapsed earlier today plans no nights
-		}
+		u.update(a.now, dues)
 		take(&room)
 		return nil
 	})

@@ -15,8 +15,10 @@ import (
 
 // capForEngland gives a new system every rental area, so that Home does not ask for the rest.
 func capForEngland(t *testing.T) func(*sqlite.Founding) {
+	reference, err := assets.Builtin()
+	expect.NoError(t, err)
 	return func(f *sqlite.Founding) {
-		f.Cap.Areas = rentcap.FirstCap(must[*assets.Reference](t)(assets.Builtin()), f.Cap.From).Areas
+		f.Cap.Areas = rentcap.FirstCap(reference, f.Cap.From).Areas
 	}
 }
 

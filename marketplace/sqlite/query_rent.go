@@ -220,7 +220,7 @@ func (a *asking) booksFor(ctx context.Context, org string, host core.ID) (b *pay
 			b.Hidden[s.Booking] = 0
 		}
 	}
-	err = a.eachBookedRoom(ctx, " WHERE y.room IN (SELECT b.room FROM main.booking b"+ofTrust+")", args, func(r *core.Room) {
+	err = a.eachBookedRoom(ctx, " WHERE y.room IN (SELECT b.room FROM main.booking b"+ofTrust+")", args, nil, func(r *core.Room) {
 		nights.EachStay(a.sys, r, a.today, take)
 		for _, booking := range r.Bookings {
 			if !a.mask.alters(booking.ID) {

@@ -6,8 +6,8 @@ import (
 	"maps"
 	"slices"
 
+	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/nights"
 	"settle.example/settle/marketplace/payment"
 )
 
@@ -43,7 +43,7 @@ func (s *Store) OwnYear(ctx context.Context) (y payment.TaxYear, err error) {
 			earnings[amount.Booking] = e
 		}
 		for booking, e := range earnings {
-			y.Add(nights.TaxYear(a.today), e, rent.Of(booking))
+			y.Add(command.TaxYearOf(a.today), e, rent.Of(booking))
 		}
 		return nil
 	})
@@ -58,7 +58,7 @@ func (a *asking) ownEarnings(ctx context.Context) (map[core.ID]payment.Earnings,
 	}
 	all := map[core.ID]payment.Earnings{}
 	for _, s := range stays {
-		e, nights := all[s.Booking], s.Paid.Clip(nights.TaxYear(a.today))
+		e, nights := all[s.Booking], s.Paid.Clip(command.TaxYearOf(a.today))
 		if nights.Nights() <= 0 {
 			continue
 		}

@@ -88,11 +88,11 @@ func (a *asking) hideConcerns(f *folded) {
 	for _, reader := range slices.Compact([]core.Actor{a.me, owner}) {
 		switch {
 		case f.room != nil:
-			f.room.HideConcerns(a.sys, reader, a.today)
+			f.room = f.room.WithoutConcerns(a.sys, reader, a.today)
 		case f.offer != nil:
-			f.offer.HideConcerns(a.sys, reader, a.today)
+			f.offer = f.offer.WithoutConcerns(a.sys, reader, a.today)
 		case f.arrival != nil:
-			f.arrival.HideConcerns(a.sys, reader, a.today)
+			f.arrival = f.arrival.WithoutConcerns(a.sys, reader, a.today)
 		}
 	}
 }

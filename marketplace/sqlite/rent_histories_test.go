@@ -20,7 +20,8 @@ import (
 
 var rentHistories = flag.Uint64("rents", 0, "how many histories TestRentHistories plays")
 
-const nightly = 1000 // pence, so that the model need not round
+// nightly is a rent in pence that a model need not round.
+const nightly = 1000
 
 // TestRentHistories checks a real store against a model that counts single nights:
 //   - Every owed night of a finished month is in exactly one list, or a task names its month.

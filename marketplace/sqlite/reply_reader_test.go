@@ -18,6 +18,7 @@ import (
 	"settle.example/settle/marketplace/volunteers"
 )
 
+// mailOf reads emails as if they were saved files.
 func mailOf(emails ...string) (mail reply.Mail) {
 	for i, email := range emails {
 		mail.Add(fmt.Sprint(i, ".eml"), strings.NewReader(email))

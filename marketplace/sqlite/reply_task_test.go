@@ -12,6 +12,7 @@ import (
 	"settle.example/settle/marketplace/today"
 )
 
+// emailTasks returns someone's tasks about emails from hosts, once the computers are up to date.
 func (p *mailing) emailTasks(s *sqlite.Store) []command.Task {
 	evenAll(p.t, p.founder, p.lead, p.host)
 	return sure(s.Agenda(p.t.Context(), today.Query{Kind: today.TaskHostEmail, Every: true, Limit: 10})).Tasks

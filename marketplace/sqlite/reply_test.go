@@ -18,6 +18,7 @@ import (
 	"settle.example/settle/marketplace/sqlite"
 )
 
+// replyLink finds a link in an email that starts a reply, and captures its subject.
 var replyLink = regexp.MustCompile(`<mailto:leads@example\.org\?subject=([^>]+)>`)
 
 // links sends the one email that is due, and returns the emails that its links would start.
@@ -32,6 +33,7 @@ func (p *mailing) links() (emails []string) {
 	return emails
 }
 
+// imports saves an email on the founder's computer, and returns its status and the reason.
 func (p *mailing) imports(email string) string {
 	var mail reply.Mail
 	mail.Add("reply.eml", strings.NewReader(email))

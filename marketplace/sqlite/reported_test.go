@@ -40,6 +40,7 @@ func (k *keeping) proposedRoom(s *sqlite.Store, guest core.ID) core.ID {
 	return proposal.Lines[0].Stays[0].Room.ID
 }
 
+// cautionsFor returns the warnings about a command as one text.
 func cautionsFor(t *testing.T, s *sqlite.Store, c command.Command) string {
 	return strings.Join(caution.Load(t.Context(), s, c).Sentences(caution.Read), " ")
 }

@@ -27,7 +27,7 @@ type member struct {
 func TestARevokedDeviceOpensNothingSealedAfterwards(t *testing.T) {
 	for seed := range expect.Rounds[uint64](4) {
 		random := rand.New(rand.NewPCG(seed, 1))
-		c := &clock{markettest.Start}
+		c := &clock{now: markettest.Start}
 		founder := &member{Store: foundIn(t, t.TempDir(), c), name: "the founder"}
 		if err := sqlite.Volatile(founder.Store); err != nil {
 			t.Fatal(err)

@@ -309,7 +309,7 @@ CREATE INDEX arrival_pastoral ON arrival (pastoral) WHERE pastoral IS NOT NULL;
 CREATE INDEX arrival_joined ON arrival (joined_to) WHERE joined_to IS NOT NULL;
 CREATE INDEX arrival_list ON arrival (at);
 
--- The entries about arrivals that belong in the access log. See accessrows.IsAboutArrival.
+-- The entries about arrivals that belong in the access log. See accesslog.IsAboutArrival.
 CREATE TABLE arrival_access (
     arrival INTEGER NOT NULL,
     entry   INTEGER NOT NULL,
@@ -539,7 +539,7 @@ CREATE INDEX gap_shown ON gap (shown);
 -- The statements of package safety. Whom a stop or an incident is about is sealed.
 CREATE TABLE safety (
     statement INTEGER PRIMARY KEY,
-    list      INTEGER NOT NULL, -- see safetyrows.Key
+    list      INTEGER NOT NULL, -- see command.SafetyKey
     about     BLOB    NOT NULL,
     entry     INTEGER NOT NULL
 ) STRICT;

@@ -106,6 +106,7 @@ func (s *slipStory) enter(by *sqlite.Store, what, right, wrong string, command f
 	return entered
 }
 
+// setPhone returns the command that changes the user's own number.
 func setPhone(phone string) command.Command { return amend.SetContact{Phone: &phone} }
 
 func rename(name string) command.Command { return members.RenameMember{Name: name} }

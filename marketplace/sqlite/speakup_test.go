@@ -188,7 +188,7 @@ func TestOnlyTheGuardianAndTheCodeOpenAConcern(t *testing.T) {
 
 func TestAConcernLooksLikeAMessage(t *testing.T) {
 	s := lived(t, t.TempDir(), func(f *sqlite.Founding) { f.Rehearsal = false })
-	w := &speakUpTrust{t: t, clock: &clock{markettest.Start}, coordinator: s, ward: s}
+	w := &speakUpTrust{t: t, clock: &clock{now: markettest.Start}, coordinator: s, ward: s}
 	w.addGuardian("Gail Frost", "RA2")
 	before := ownLength(t, s)
 	_, writer := w.raise()

@@ -16,7 +16,7 @@ import (
 
 func TestFoundingWritesARecoveryFile(t *testing.T) {
 	dir := t.TempDir()
-	foundIn(t, dir, &clock{time.Now()})
+	foundIn(t, dir, &clock{now: time.Now()})
 	r, err := identity.ReadRecovery(filepath.Join(dir, sqlite.RecoveryName), "")
 	if err != nil {
 		t.Fatal(err)
@@ -31,7 +31,7 @@ func TestFilesAreForTheirOwnerAlone(t *testing.T) {
 		return // modes mean nothing there: the folder's own rights hold
 	}
 	dir := t.TempDir()
-	s := foundIn(t, dir, &clock{time.Now()})
+	s := foundIn(t, dir, &clock{now: time.Now()})
 	if err := s.Backup(context.Background(), filepath.Join(dir, "b.backup"), nil); err != nil {
 		t.Fatal(err)
 	}
@@ -52,7 +52,7 @@ func TestFilesAreForTheirOwnerAlone(t *testing.T) {
 
 func TestFoundRefuses(t *testing.T) {
 	taken := t.TempDir()
-	foundIn(t, taken, &clock{time.Now()})
+	foundIn(t, taken, &clock{now: time.Now()})
 	recovery := filepath.Join(t.TempDir(), "recovery.txt")
 	if err := os.WriteFile(recovery, []byte("another system's"), 0o600); err != nil {
 		t.Fatal(err)
@@ -117,7 +117,7 @@ func TestOpenNothing(t *testing.T) {
 
 func TestRecoveryFileIsReadable(t *testing.T) {
 	dir := t.TempDir()
-	foundIn(t, dir, &clock{time.Now()}, func(f *sqlite.Founding) { f.Passphrase = "four words to remember" })
+	foundIn(t, dir, &clock{now: time.Now()}, func(f *sqlite.Founding) { f.Passphrase = "four words to remember" })
 	path := filepath.Join(dir, sqlite.RecoveryName)
 	if _, err := identity.ReadRecovery(path, ""); err == nil {
 		t.Error("the file opens without its passphrase")

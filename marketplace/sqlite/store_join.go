@@ -112,7 +112,7 @@ func (t *tx) rememberRemoved(ctx context.Context, p *proof) error {
 	if was.Person == [16]byte{} && log.tip.Seq < 2 {
 		// It was never a member, so keep the note about the previous key. Its request to join must not be shared later,
 		// because a second use of an invitation suspends the first.
-		if err := t.truncateLocalLog(ctx, log, Cut{Device: p.removed.ID()}, p.removed); err != nil {
+		if err := t.truncateLocalLog(ctx, log, oplog.Cut{Device: p.removed.ID()}, p.removed); err != nil {
 			return err
 		}
 		return t.exec(ctx, `DELETE FROM tail WHERE device = ?`, log.number)
@@ -171,7 +171,7 @@ func (w *logWriter) reissueAll(ctx context.Context, was formerIdentity) error {
 	if err := w.t.unpack(ctx, rowID(log.number, 1), rowID(log.number, maxSeq)); err != nil {
 		return err
 	}
-	if err := w.t.keepTail(ctx, log.number, Cut{Device: old.ID(), At: 1}); err != nil {
+	if err := w.t.keepTail(ctx, log.number, oplog.Cut{Device: old.ID(), At: 1}); err != nil {
 		return err
 	}
 	r := w.newReissue(old.ID(), old.Key())

@@ -33,7 +33,7 @@ func await(t *testing.T, changes <-chan core.Change, want func(core.Change) bool
 }
 
 func TestRaceSubscribersHearOfChanges(t *testing.T) {
-	dir, c := t.TempDir(), &clock{time.Now()}
+	dir, c := t.TempDir(), &clock{now: time.Now()}
 	s := foundIn(t, dir, c)
 	changes := make(chan core.Change, 100)
 	cancel := s.Subscribe(func(c core.Change) { changes <- c })

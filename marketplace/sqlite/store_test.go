@@ -2,9 +2,11 @@ package sqlite_test
 
 import (
 	"context"
+	"errors"
 	"io"
 	"os"
 	"path/filepath"
+	"sync"
 	"testing"
 	"time"
 
@@ -14,12 +16,17 @@ import (
 	"settle.example/settle/marketplace/markettest"
 	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite"
+	"settle.example/settle/marketplace/sqlite/db"
 )
 
 // clock is a time that a test sets.
 type clock struct{ now time.Time }
 
+// Now returns the clock's time.
 func (c *clock) Now() time.Time { return c.now }
+
+// set moves the clock to 9:00 on a day.
+func (c *clock) set(on core.Date) { c.now = on.Time().Add(9 * time.Hour) }
 
 // runOn lets days pass while the stores are in use, so that they do not take it for a jump of the clock.
 func (c *clock) runOn(t testing.TB, days int, stores ...*sqlite.Store) {
@@ -37,23 +44,48 @@ func (c *clock) runOn(t testing.TB, days int, stores ...*sqlite.Store) {
 // found founds a rehearsal system in a folder of its own and closes it with the test.
 func found(t testing.TB, change ...func(*sqlite.Founding)) (*sqlite.Store, *clock) {
 	t.Helper()
-	c := &clock{markettest.Start}
+	c := &clock{now: markettest.Start}
 	return foundIn(t, withTables(t, t.TempDir()), c, change...), c
 }
 
 // withTables gives a new folder an empty data file, because running the migrations for every store took a sixth of
-// these tests' time. Tests of founding and joining themselves start from an empty folder.
+// the tests' time. Tests of founding and joining themselves start from an empty folder.
 func withTables(t testing.TB, dir string) string {
 	t.Helper()
-	file, err := sqlite.EmptyFile()
+	file, err := emptyFile()
 	expect.NoError(t, err)
 	if !sqlite.Exists(dir) {
 		expect.NoError(t, os.MkdirAll(dir, 0o700))
-		expect.NoError(t, os.WriteFile(filepath.Join(dir, "settle.db"), file, 0o600))
+		expect.NoError(t, os.WriteFile(filepath.Join(dir, dataFile), file, 0o600))
 	}
 	return dir
 }
 
+const dataFile = "settle.db"
+
+// emptyFile returns a data file that has its tables, and no system or key. It is made once.
+var emptyFile = sync.OnceValues(func() (file []byte, err error) {
+	dir, err := os.MkdirTemp("", "settle-empty")
+	if err != nil {
+		return nil, err
+	}
+	defer func() { err = errors.Join(err, os.RemoveAll(dir)) }()
+	path := filepath.Join(dir, dataFile)
+	c, err := db.Connect(path, "_synchronous=OFF")
+	if err != nil {
+		return nil, err
+	}
+	if err := errors.Join(c.Script("PRAGMA journal_mode = WAL"), c.Close()); err != nil { // writes the first page
+		return nil, err
+	}
+	// Open runs the migrations before it finds that there is no system.
+	if _, err := sqlite.Open(context.Background(), dir, sqlite.Options{}); core.CodeOf(err) != core.NotAMember {
+		return nil, errors.Join(errors.New("the empty data file was not opened as expected"), err)
+	}
+	return os.ReadFile(path)
+})
+
+// foundIn is like [found] for a given folder and clock.
 func foundIn(t testing.TB, dir string, c *clock, change ...func(*sqlite.Founding)) *sqlite.Store {
 	t.Helper()
 	f := founding(c.now)
@@ -68,6 +100,7 @@ func foundIn(t testing.TB, dir string, c *clock, change ...func(*sqlite.Founding
 	return s
 }
 
+// closing returns a function that closes s, and fails the test if it cannot.
 func closing(t testing.TB, s io.Closer) func() {
 	return func() {
 		if err := s.Close(); err != nil {
@@ -76,6 +109,7 @@ func closing(t testing.TB, s io.Closer) func() {
 	}
 }
 
+// founding describes the practice system that [found] sets up.
 func founding(now time.Time) sqlite.Founding {
 	f := markettest.Founding(core.DateOf(now))
 	return sqlite.Founding{
@@ -83,6 +117,7 @@ func founding(now time.Time) sqlite.Founding {
 	}
 }
 
+// do runs a command that must succeed.
 func do(t testing.TB, s *sqlite.Store, c command.Command) command.Receipt {
 	t.Helper()
 	r, err := s.Do(context.Background(), c)
@@ -99,6 +134,15 @@ func TestFoundAndDo(t *testing.T) {
 	expect.NoError(t, err)
 	expect.Equal(t, me.Name, "Maya Okafor")
 	expect.Equal(t, me.Rehearsal, true)
+}
+
+func TestStoresFromOneEmptyFileShareNoIdentity(t *testing.T) {
+	dir := withTables(t, t.TempDir())
+	expect.Len(t, sure(os.ReadDir(dir)), 1)
+	one := foundIn(t, dir, &clock{now: markettest.Start})
+	two, _ := found(t)
+	expect.NotEqual(t, one.Device(), two.Device())
+	expect.NotEqual(t, systemOf(t, one), systemOf(t, two))
 }
 
 func TestOnlyAPracticeSystemCanSkipFlushes(t *testing.T) {

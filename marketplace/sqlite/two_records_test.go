@@ -12,6 +12,7 @@ import (
 	"settle.example/settle/marketplace/sqlite"
 )
 
+// secondRecord records another arrival with the guest's family name and landing.
 func (k *keeping) secondRecord(given string) core.ID {
 	return k.do(k.lead, arrivals.RecordArrival{
 		Facts:    core.ArrivalFacts{Group: "nurse", At: core.InstantOf(k.c.now.AddDate(0, 0, 1)), Airport: "LHR", Nights: 28},

@@ -40,10 +40,10 @@ type tx struct {
 	metaBefore     meta    // at the start of the transaction
 	pending        pending // aggregates to fold
 	changed        []changedAggregate
-	grown          map[oplog.DeviceID]Held // logs that grew; nil if not tracked
-	dutySources    map[dutyKey]dutySource  // folded rooms and offers whose duties are still to be checked
-	awaiting       *bool                   // whether anything waits for a log; nil while unknown
-	awaitedChecked bool                    // see checkAwaited
+	grown          map[oplog.DeviceID]oplog.Held // logs that grew; nil if not tracked
+	dutySources    map[dutyKey]dutySource        // folded rooms and offers whose duties are still to be checked
+	awaiting       *bool                         // whether anything waits for a log; nil while unknown
+	awaitedChecked bool                          // see checkAwaited
 	cells          map[core.Cell]*countedCell
 	last           map[string]int64 // see nextRowID
 	logs           map[core.DeviceID]deviceLog

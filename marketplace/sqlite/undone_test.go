@@ -35,9 +35,9 @@ func TestRoomOfAHostWhoWasLetInWrongly(t *testing.T) {
 	do(t, founder, members.RevokeDevice{Device: reg.Device(), Reason: core.ReasonLost, LastGood: &last})
 	even(t, founder, host)
 	expect.Equal(t, digest(t, host), digest(t, founder))
-	expect.Equal(t, must[rooms.RoomDetail](t)(founder.RoomDetail(ctx, room)).State, core.RoomSuspended)
-	expect.Equal(t, must[bookings.BookingDetail](t)(founder.BookingDetail(ctx, id)).State, core.StateConfirmed)
-	expect.Len(t, must[[]bookings.BookingRow](t)(founder.Bookings(ctx, bookings.BookingFilter{})), 1)
+	expect.Equal(t, sure(founder.RoomDetail(ctx, room)).State, core.RoomSuspended)
+	expect.Equal(t, sure(founder.BookingDetail(ctx, id)).State, core.StateConfirmed)
+	expect.Len(t, sure(founder.Bookings(ctx, bookings.BookingFilter{})), 1)
 	for name, s := range map[string]*sqlite.Store{"founder": founder, "host": host} {
 		if report, err := s.Verify(ctx, nil); err != nil || len(report.Problems) > 0 {
 			t.Errorf("at the %s: %v %v", name, err, report.Problems)

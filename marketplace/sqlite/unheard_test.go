@@ -26,6 +26,7 @@ func (p *plan) onDay(day core.Date) {
 	p.c.runOn(p.t, int(p.dates.From+day-core.DateOf(p.c.now)), p.founder, p.lead, p.host)
 }
 
+// landsOn moves the guest's landing to some days after the booking's first night.
 func (p *plan) landsOn(day core.Date) {
 	p.change(p.lead, func(seen *arrivals.ArrivalSeen) { seen.Facts.At = core.LandingOn(p.dates.From + day) })
 }
@@ -44,6 +45,7 @@ func shown(t *testing.T, s *sqlite.Store, q today.Query) string {
 	return all.String()
 }
 
+// How [shown] writes the tasks about the first call to the guest.
 const (
 	asksForCall = "[] Check that Adaeze Nwosu has arrived safely"
 	saysUnheard = "[] Nobody has heard from Adaeze Nwosu"

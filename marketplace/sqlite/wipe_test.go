@@ -99,7 +99,7 @@ func meanwhile(t *testing.T, dir string, c *clock) (again, stop func()) {
 // free space of either replica holds anything of them.
 func TestRaceErasedMeansErased(t *testing.T) {
 	mark, many := "Gorseberry", expect.Rounds(1500)
-	c := &clock{markettest.Start}
+	c := &clock{now: markettest.Start}
 	dirs := []string{t.TempDir(), t.TempDir()}
 	s := foundIn(t, dirs[0], c)
 	other := invite(t, s, c, dirs[1], "Siân Rees", "RA2", core.RoleLead|core.RoleHost)

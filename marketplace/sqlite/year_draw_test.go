@@ -38,44 +38,44 @@ func everyDraw() []commandDraw {
 
 // seldomPossible is the commands that may be refused in every history. They need a rare event before them.
 var seldomPossible = []string{
-	"marketplace.ShareConfidences", "safety.ShareIncident", "safety.FollowUpHost", "safety.FollowUpGuest",
-	"marketplace.RestoreGuest", "marketplace.ReadMessages",
-	"marketplace.AddGuest", "marketplace.ReopenPairing", "marketplace.StillGo",
+	"arrivals.ShareConfidences", "safety.ShareIncident", "safety.FollowUpHost", "safety.FollowUpGuest",
+	"bookings.RestoreGuest", "bookings.ReadMessages",
+	"bookings.AddGuest", "volunteers.ReopenPairing", "volunteers.StillGo",
 }
 
 // notDrawn lists the other commands, by the reason.
 var notDrawn = map[string]string{
-	"every history runs it at a fixed point": "marketplace.NameNode marketplace.RecordNotices payment.SetDefault",
-	"the stores run it as a duty":            "marketplace.AdvanceCalls match.Advance leaver.nameSuccessor leaver.passPledge",
-	"it is part of a command that is drawn": `marketplace.Batch safety.guarded safety.CarryChecks safety.ReturnChecks
-		safety.CarryVisit membermerge.decided`,
+	"every history runs it at a fixed point": "members.NameNode bookings.RecordNotices payment.SetDefault",
+	"the stores run it as a duty":            "bookings.AdvanceCalls match.Advance leaver.nameSuccessor leaver.passPledge",
+	"it is part of a command that is drawn": `command.Batch safety.guarded safety.CarryChecks safety.ReturnChecks
+		safety.CarryVisit merge.decided`,
 	"it writes what drawn commands write": `demo.changeDays listroom.newRoom listroom.changeInHome intake.noted intake.watched
-		reimport.Undo marketplace.TakeBack marketplace.undoDates reply.saveMessage marketplace.AcceptExpired region.moveToArea
-		listroom.addHost matching.afterMatch reply.SupportRequest waiting.Want namedhelp.Add namedhelp.Match marketplace.AddVolunteer`,
-	"it writes nothing of its own": `demo.failed marketplace.Preview intake.memberLists intake.inspection markettest.looking
-		markettest.deciding resident.RefuseExpired rentpaid.CheckAndExport rentpaid.ViewBooking`,
+		reimport.Undo imports.TakeBack rooms.undoDates reply.saveMessage bookings.AcceptExpired region.moveToArea
+		listroom.addHost matching.afterMatch reply.SupportRequest waiting.Want match.AddHelper match.ConfirmHelper imports.AddVolunteer`,
+	"it writes nothing of its own": `demo.failed command.Preview intake.memberLists intake.inspection markettest.looking
+		markettest.deciding arrivals.RefuseExpired payment.CheckAndExport payment.ViewBooking`,
 	"it only records that something was read":                   "accesslog.MarkRead accesslog.Export intake.laterAnswers payment.List",
 	"the simulated year runs it, because it needs whole months": "payment.markPaid payment.markPayee payment.paidOutside",
-	"TestRentClerk runs it, because it needs whole months":      "rentpaid.MarkNet",
-	"changeUnrecordedStays draws it from a task":                "movedin.Stayed movedin.Never",
-	"importStay draws it":                                       "marketplace.BookCurrentStay",
-	"upsetFirstNights draws it":                                 "resident.Start",
-	"no promise depends on a photo":                             "marketplace.AddPhoto marketplace.RemovePhoto",
-	"only a guardian can read what it writes":                   "marketplace.SealLetter",
-	"it is about an organisation or a region": `marketplace.SetCap marketplace.SetRetention marketplace.NameGuardian speakup.Details
-		marketplace.RecordOrganisation marketplace.SetWords marketplace.SetJourney assess.SaveAnswers assess.SaveFigures
-		marketplace.FixBlocks assess.MakePledge assess.ChangePledge directory.Save directory.TakeBack directory.EraseHistory region.SetArea
-		region.AddEmployer region.ConfirmAreas region.SaveWorkplace rents.Proposal rents.Shortfall rents.CapHomesOnly`,
-	"it is about the network, or a second or forked computer, and nobody here has one": `marketplace.WithdrawInvitation
-		marketplace.ChooseInvitee marketplace.WriteAgain marketplace.PlaceNode sqlite.noteCall sqlite.versionNews safety.ConfirmComputers`,
+	"TestRentClerk runs it, because it needs whole months":      "payment.MarkNet",
+	"changeUnrecordedStays draws it from a task":                "probable.Stayed probable.Never",
+	"importStay draws it":                                       "bookings.BookCurrentStay",
+	"upsetFirstNights draws it":                                 "arrivals.SetFirstWorkingDay",
+	"no promise depends on a photo":                             "rooms.AddPhoto rooms.RemovePhoto",
+	"only a guardian can read what it writes":                   "members.SealLetter",
+	"it is about an organisation or a region": `rooms.SetCap amend.SetRetention members.NameGuardian speakup.Details
+		members.RecordOrganisation pack.SetWords arrivals.SetJourney progress.SaveAnswers progress.SaveFigures
+		nights.FixBlocks progress.MakePledge progress.ChangePledge directory.Save directory.TakeBack directory.EraseHistory region.SetArea
+		region.AddEmployer region.ConfirmAreas region.SaveWorkplace rentcap.Proposal rentcap.Shortfall rentcap.CapHomesOnly`,
+	"it is about the network, or a second or forked computer, and nobody here has one": `members.WithdrawInvitation
+		members.ChooseInvitee amend.WriteAgain members.PlaceNode sqlite.noteCall sqlite.versionNews safety.ConfirmComputers`,
 }
 
-var decideMethod = regexp.MustCompile(`(?m)^func \((?:\w+ )?\*?(\w+)(?:\[.*\])?\) Decide\(`)
+var decideMethod = regexp.MustCompile(`(?m)^func \((?:\w+ )?\*?(\w+)(?:\[.*\])?\) Decide\([^)]*View\)`)
 
 func TestBusyWeeksKnowEveryCommand(t *testing.T) {
 	listed := map[string]int{}
 	for _, d := range everyDraw() {
-		listed[d.name]++
+		listed[d.name] = 1 // a command may have several draws
 	}
 	for _, names := range notDrawn {
 		for name := range strings.FieldsSeq(names) {

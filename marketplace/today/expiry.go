@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	"settle.example/settle/internal/plural"
+	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/nights"
 	"settle.example/settle/marketplace/rooms"
 )
 
@@ -50,7 +50,7 @@ func Dismissible() []core.TaskKind {
 // DismissSetting is like [HideSetting], but only hides a yearly reminder for the tax year of the date.
 func DismissSetting(kind core.TaskKind, on core.Date) string {
 	if kind == taskReviewRents || kind == taskReviewLaw {
-		return HideSetting(kind) + "." + nights.TaxYear(on).From.String()
+		return HideSetting(kind) + "." + command.TaxYearOf(on).From.String()
 	}
 	return HideSetting(kind)
 }

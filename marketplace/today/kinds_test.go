@@ -12,12 +12,11 @@ import (
 
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/volunteers/waiting"
 )
 
 func TestEveryKindOfTaskIsInTheTable(t *testing.T) {
 	declaration := regexp.MustCompile(`TaskKind\s+= "(\w+)"`)
-	declared := map[core.TaskKind]bool{waiting.TaskTellOuting: true}
+	declared := map[core.TaskKind]bool{}
 	err := filepath.WalkDir("..", func(path string, _ fs.DirEntry, err error) error {
 		if err != nil || filepath.Ext(path) != ".go" || strings.HasSuffix(path, "_test.go") {
 			return err

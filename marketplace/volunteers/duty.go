@@ -91,7 +91,7 @@ func (w *Volunteer) withdrawExcess(v command.View) (due []core.Draft) {
 func NodeDue(v command.View, o *core.Offer) (due []core.Draft, err error) {
 	sys, me, today := v.System(), v.Actor(), core.DateOf(v.Now())
 	hand := func(to core.DeviceID) core.Draft {
-		return core.Draft{Subject: o.ID, Fact: &core.OfferHanded{To: to, Ends: o.Kept.Opened, Last: o.Kept.Last}}
+		return core.Draft{Subject: o.ID, Fact: o.Transfer(to)}
 	}
 	keeps, mayFree := o.Keeper == me.Device && o.Kept.Begun, o.MayChange(sys, me, today)
 	usedUp := o.HeldSlots >= slotsBeforeFreeing && len(FreeEndedSlots(o)) > core.MaxCapacity-slotsBeforeFreeing
@@ -101,7 +101,7 @@ func NodeDue(v command.View, o *core.Offer) (due []core.Draft, err error) {
 		}
 	}
 	to, ok := members.NodeToHandTo(v, &o.Kept, o.Facts.Org, usedUp && mayFree)
-	if !ok || o.NeedsNewer || o.State == core.OfferClosed || !slices.Contains(sys.NodesReady, to) {
+	if !ok || o.NeedsNewer || o.State == core.OfferClosed || !sys.IsReadyNode(to) {
 		return nil, nil
 	}
 	if keeps && mayFree {

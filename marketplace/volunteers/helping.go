@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 )
@@ -74,7 +75,7 @@ func (h *Helping) refusal(code Findings, at core.Instant) error {
 	case h.clash() == ClashLimit || !f.Kind.OneOff():
 		return core.Errorf(core.Refused, "This volunteer is already supporting as many people as they can. Ask someone else.")
 	case h.clash() == ClashFull && f.Kind != core.OfferPickup:
-		return core.Errorf(core.Refused, "This offer is full at that time. It has %s. Choose another volunteer or time.", core.Count(h.Offer.Means, "place")).On("at")
+		return core.Errorf(core.Refused, "This offer is full at that time. It has %s. Choose another volunteer or time.", plural.Of(h.Offer.Means, "place")).On("at")
 	case f.Kind == core.OfferPickup && core.MayLackTime(at):
 		return core.Errorf(core.Refused, "This volunteer is already helping someone on that day, and the landing time is not known. "+
 			"Enter the landing time, or choose another volunteer.").On("at")

@@ -31,7 +31,7 @@ func (c HandOffer) Decide(v command.View) ([]core.Draft, error) {
 	if to.Person != actor.Person && to.Person != o.Facts.Volunteer && !sys.Belongs(to, o.Facts.Org, core.DateOf(v.Now())) {
 		return nil, core.Errorf(core.Refused, "Transfer the offer to a computer that belongs to you, the volunteer or someone at %s.", command.OrgLabel(o.Facts.Org))
 	}
-	return []core.Draft{{Subject: o.ID, Fact: &core.OfferHanded{To: c.To, Ends: o.Kept.Opened, Last: o.Kept.Last}}}, nil
+	return []core.Draft{{Subject: o.ID, Fact: o.Transfer(c.To)}}, nil
 }
 
 // TakeOffer is like [rooms.TakeKeeper], for an offer.

@@ -1,6 +1,7 @@
 package volunteers
 
 import (
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/guests"
@@ -94,7 +95,7 @@ func (p *PairingRow) Details() (all []string) {
 		add("terminal ", p.Terminal)
 		add("going to ", p.Destination)
 		if p.Party > 1 {
-			add("travelling with family, needs at least ", core.Count(p.Party, "seat"))
+			add("travelling with family, needs at least ", plural.Of(p.Party, "seat"))
 		}
 	}
 	for _, l := range guests.ColleagueNoun.Lines(p.Phone, p.Email, p.ContactBy) {

@@ -11,7 +11,7 @@ import (
 // MayReplaceBrief reports whether a new copy would lose nothing, such as the lead's note. Either this computer can read
 // the last one, or that was erased and the guest's details have been entered again.
 func MayReplaceBrief(v command.View, p *core.Pairing, a *core.Arrival, shared map[core.Field]string) (bool, error) {
-	if len(shared) > 0 || a.Erased || a.Changes <= p.Brief.Changes {
+	if len(shared) > 0 || a.Erased || p.IsBriefedOn(a) {
 		return len(shared) > 0, nil
 	}
 	return v.Index().WasErased(p.NamesIn())

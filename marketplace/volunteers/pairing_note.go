@@ -38,7 +38,7 @@ func MovedNumbersDue(v command.View, o *core.Offer) (due []core.Draft, _ error) 
 		if command.UnlessMissing(err) != nil {
 			return nil, err
 		}
-		if err != nil || a.OrgSince <= p.NotedAt || a.OrgSince > core.InstantOf(v.Now()) {
+		if err != nil || a.MovedAt() <= p.NotedAt || a.MovedAt() > core.InstantOf(v.Now()) {
 			continue
 		}
 		told, err := ReadPairingDetails(v.Opened, p.DetailsIn())
@@ -110,7 +110,7 @@ func ContactNotesDue(v command.View, o *core.Offer) (due []core.Draft, err error
 		if command.UnlessMissing(err) != nil {
 			return nil, err
 		}
-		if err != nil || len(a.Journey.Answers) <= p.AnswersSeen {
+		if err != nil || p.HasSeenAnswers(a) {
 			continue
 		}
 		answers, err := guests.ReadAnswers(&a.Journey, v.Opened)

@@ -94,6 +94,12 @@ func (g *graph) declare(p *packages.Package, name *ast.Ident, body ast.Node) typ
 		switch n := n.(type) {
 		case *ast.BasicLit:
 			g.addTemplate(n.Value)
+		case *ast.InterfaceType:
+			if _, inFunction := body.(*ast.FuncDecl); inFunction { // an assertion needs the methods, even if it calls none
+				for m := range p.TypesInfo.TypeOf(n).(*types.Interface).Methods() {
+					g.uses[o] = append(g.uses[o], m)
+				}
+			}
 		case *ast.Ident:
 			switch used := p.TypesInfo.Uses[n].(type) {
 			case nil:

@@ -8,8 +8,8 @@ import (
 	"testing"
 	"time"
 
+	"settle.example/settle/app/demo"
 	"settle.example/settle/app/replication/folder"
-	"settle.example/settle/app/setup"
 	"settle.example/settle/assets"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/core"
@@ -28,11 +28,11 @@ type change struct {
 
 func demoChanges(b *testing.B) (all []change) {
 	dir := b.TempDir()
-	expect.NoError(b, setup.Demo(b.Context(), dir, must(assets.Builtin()), markettest.Start, nil))
-	demo := must(sqlite.Open(b.Context(), dir, sqlite.Options{Now: func() time.Time { return markettest.Start }}))
-	defer func() { expect.NoError(b, demo.Close()) }()
-	for author, log := range must(demo.Heads(b.Context())) {
-		expect.NoError(b, demo.Runs(b.Context(), oplog.Range{Device: log.Device, From: 1, To: log.Seq}, func(run *oplog.Run) error {
+	expect.NoError(b, demo.Build(b.Context(), dir, must(assets.Builtin()), markettest.Start, nil))
+	store := must(sqlite.Open(b.Context(), dir, sqlite.Options{Now: func() time.Time { return markettest.Start }}))
+	defer func() { expect.NoError(b, store.Close()) }()
+	for author, log := range must(store.Heads(b.Context())) {
+		expect.NoError(b, store.Runs(b.Context(), oplog.Range{Device: log.Device, From: 1, To: log.Seq}, func(run *oplog.Run) error {
 			for _, r := range run.Records {
 				entry := must(oplog.DecodeBody(oplog.Position{Seq: 1}, r.Body))
 				all = append(all, change{entry.Clock.Time(), author, len(r.Body) + len(r.Private)})

@@ -71,7 +71,7 @@ func readPackGaps(ctx context.Context, data Data, r *record, now time.Time) (pac
 	if len(r.travel.Missing) == 0 {
 		return pack.Member{}, nil
 	}
-	phone, err := data.Setting(ctx, pack.SettingPhone)
+	phone, err := data.Setting(ctx, command.SettingLeadPhone)
 	if err != nil {
 		return pack.Member{}, err
 	}

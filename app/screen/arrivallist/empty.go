@@ -9,6 +9,7 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/arrivals/roster"
 	"settle.example/settle/marketplace/core"
 )
@@ -53,11 +54,11 @@ func (s *screen) offerOthers(all []*roster.Person) {
 		s.putEmpty("No arrivals yet", "Import a file, paste rows from a spreadsheet or add people one at a time. You can then find rooms for them.",
 			xwidget.NewButton(xwidget.Secondary, "Import a file", s.importFile))
 	case len(expected) == 0:
-		s.putEmpty(title, xwidget.CountOf(len(all), "past or closed arrival is", "past or closed arrivals are")+" not shown.",
+		s.putEmpty(title, plural.Count(len(all), "past or closed arrival is", "past or closed arrivals are")+" not shown.",
 			s.buttonTo("Show past and closed arrivals", withPeriod(s.route, everyone).SetFlag("closed", true)))
 	default:
 		next := "The next arrival is on " + expected[0].Lands.Date().Long() + "."
-		s.putEmpty(title, xwidget.CountOf(len(expected), "person is", "people are")+" expected. "+next,
+		s.putEmpty(title, plural.Count(len(expected), "person is", "people are")+" expected. "+next,
 			s.buttonTo("Show who is expected and staying", withPeriod(s.route, expectedAndStaying)))
 	}
 }

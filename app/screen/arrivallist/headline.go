@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/arrivals/roster"
 	"settle.example/settle/marketplace/core"
@@ -21,12 +21,12 @@ func (s *screen) headline() string {
 	}
 	line := countPeople(len(s.shown)) + cmp.Or(s.scope(), " listed")
 	if s.list.Closed > 0 && s.route.Get("landed") != "" { // some never came, and some came and have left
-		line += ", not including " + xwidget.CountOf(s.list.Closed, "closed record", "closed records")
+		line += ", not including " + plural.Count(s.list.Closed, "closed record", "closed records")
 	}
 	need := bedsNeeded(s.shown, core.DateOf(s.desk.Now()))
 	allAssessed := !slices.ContainsFunc(s.shown, func(p *roster.Person) bool { return p.Ready == nil && !p.Complete })
 	if ready := s.countReady(); allAssessed && ready > 0 {
-		line += ", " + xwidget.FormatCount(ready) + " ready to travel"
+		line += ", " + plural.Number(ready) + " ready to travel"
 	}
 	if allAssessed && need == "" {
 		need = firstNeed(s.shown)
@@ -61,9 +61,9 @@ func bedsNeeded(people []*roster.Person, day core.Date) string {
 	case soon+later == 0:
 		return ""
 	case soon == 0 || later == 0:
-		return xwidget.CountOf(soon+later, "needs", "need") + " a bed."
+		return plural.Count(soon+later, "needs", "need") + " a bed."
 	}
-	return xwidget.CountOf(soon, "needs", "need") + " a bed within 5 weeks, " + xwidget.FormatCount(later) + " later."
+	return plural.Count(soon, "needs", "need") + " a bed within 5 weeks, " + plural.Number(later) + " later."
 }
 
 func firstNeed(people []*roster.Person) string {
@@ -73,12 +73,12 @@ func firstNeed(people []*roster.Person) string {
 		switch {
 		case n.want == arrivals.WantBuddy: // not everyone wants one
 		case left > 0:
-			return xwidget.CountOf(left, "needs", "need") + " a " + n.noun + "."
+			return plural.Count(left, "needs", "need") + " a " + n.noun + "."
 		case doubtful > 0:
-			return xwidget.CountOf(doubtful, "has", "have") + " a " + n.noun + " to check."
+			return plural.Count(doubtful, "has", "have") + " a " + n.noun + " to check."
 		}
 	}
 	return ""
 }
 
-func countPeople(n int) string { return xwidget.CountOf(n, "person", "people") }
+func countPeople(n int) string { return plural.Count(n, "person", "people") }

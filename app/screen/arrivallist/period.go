@@ -9,6 +9,7 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/arrivals/roster"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/guests"
@@ -75,7 +76,7 @@ func (s *screen) showPeriods() {
 func periodLabel(f roster.Filter) string {
 	switch {
 	case f.Group == roster.Due:
-		return "Next " + xwidget.CountOf(f.Days, "day", "days") + ", plus problems"
+		return "Next " + plural.Count(f.Days, "day", "days") + ", plus problems"
 	case f.Group != roster.Landing:
 		return groups[f.Group]
 	case f.Dates.To.IsZero():

@@ -11,6 +11,7 @@ import (
 	"settle.example/settle/app/ui/forms"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/arrivals/asplanned"
 	"settle.example/settle/marketplace/arrivals/roster"
@@ -193,7 +194,7 @@ func (s *screen) show() {
 		return
 	}
 	s.drawn = now
-	s.more.Text = "Show " + xwidget.CountOf(now.matches, "result", "results") + " for all arrival dates"
+	s.more.Text = "Show " + plural.Count(now.matches, "result", "results") + " for all arrival dates"
 	s.more.Hidden, s.otherDates.Hidden = now.matches <= now.rows, !now.otherDates
 	s.header.SetTitle("Arrivals", now.headline)
 	if now.rows == 0 && !s.justTyped {

@@ -10,8 +10,8 @@ import (
 
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/forms"
-	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/arrivals/roster"
 	"settle.example/settle/marketplace/command"
@@ -29,7 +29,7 @@ func namesOf(people []*roster.Person) string {
 	if more := len(people) - len(names); more > 0 {
 		return fmt.Sprintf("%s and %d more", strings.Join(names, ", "), more)
 	}
-	return listing.And(names)
+	return plural.And(names)
 }
 
 // forEach returns one command for all the people. If it is refused for one of them, nothing is saved.
@@ -47,7 +47,7 @@ func (s *screen) markPacksSent(people []*roster.Person) {
 			"and send a new one first.",
 	}, func() {
 		s.desk.Act(forEach(people, func(p *roster.Person) command.Command { return p.PackSent }),
-			xwidget.CountOf(len(people), "pack has", "packs have")+" been marked as sent.", nil)
+			plural.Count(len(people), "pack has", "packs have")+" been marked as sent.", nil)
 	})
 }
 

@@ -6,6 +6,7 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/core"
 )
@@ -53,7 +54,7 @@ func (s *screen) loadFollowUps() {
 		}
 		f.shown = n
 		f.calls.Text, f.calls.Hidden = countPeople(n.calls)+" to phone", n.calls == 0
-		f.confirm.Text, f.confirm.Hidden = xwidget.CountOf(n.confirm, "bed", "beds")+" to confirm", n.confirm == 0
+		f.confirm.Text, f.confirm.Hidden = plural.Count(n.confirm, "bed", "beds")+" to confirm", n.confirm == 0
 		s.root.Refresh()
 	})
 }

@@ -10,6 +10,7 @@ import (
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
@@ -19,7 +20,7 @@ func paragraph(text string) fyne.CanvasObject { return xwidget.NewText(xwidget.B
 
 // withNights returns the dates of a stay for use inside a sentence.
 func withNights(r core.Range) string {
-	return r.String() + " (" + xwidget.CountOf(r.Nights(), "night", "nights") + ")"
+	return r.String() + " (" + plural.Count(r.Nights(), "night", "nights") + ")"
 }
 
 // always wraps a command that needs no input.

@@ -16,6 +16,7 @@ import (
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/measure"
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/caution"
 	"settle.example/settle/marketplace/command"
@@ -191,7 +192,7 @@ func (s *screen) askFor(h bookings.RoomHit) {
 	case h.Findings.Has(rooms.TooSoon):
 		s.desk.Ask(ui.Question{
 			Title: "Has the host agreed to less notice?", Verb: "Yes, request room", Keep: "Cancel",
-			Body: "They ask for " + xwidget.CountOf(h.NoticeDays, "day’s", "days’") + " notice. Phone them before you request the room.",
+			Body: "They ask for " + plural.Count(h.NoticeDays, "day’s", "days’") + " notice. Phone them before you request the room.",
 		}, func() { s.requestInstead(h) })
 	default:
 		s.requestInstead(h)

@@ -7,10 +7,10 @@ import (
 
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
-	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/ui/parts"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/core"
 )
@@ -41,7 +41,7 @@ func (s *screen) back() fyne.CanvasObject {
 
 // job says what the guest does, and where.
 func (s *screen) job() string {
-	where := listing.And(s.guestOrgs())
+	where := plural.And(s.guestOrgs())
 	if site, ok := s.desk.Reference().Workplace(s.b.Fold.Facts.Site); ok && len(s.b.MovedGuests) == 0 {
 		where = site.Name
 	}

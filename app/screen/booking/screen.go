@@ -14,6 +14,7 @@ import (
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/ui/parts"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/caution"
 	"settle.example/settle/marketplace/command"
@@ -260,7 +261,7 @@ func (s *screen) today() core.Date { return s.now().Date() }
 func (s *screen) guest() string {
 	switch {
 	case len(s.b.Names) > 0:
-		return listing.And(s.b.GuestNames())
+		return plural.And(s.b.GuestNames())
 	case s.b.Guest != "":
 		return s.b.Guest
 	}

@@ -8,6 +8,7 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/core"
 )
@@ -60,7 +61,7 @@ func (s *screen) warn(c *standing.Conflict, n int) {
 			acts = []fyne.CanvasObject{ask, see}
 		}
 		if n > 1 {
-			words += " " + xwidget.CountOf(n-1, "more double booking is", "more double bookings are") + " shown below."
+			words += " " + plural.Count(n-1, "more double booking is", "more double bookings are") + " shown below."
 		}
 		if s.c.view == viewTimeline { // which needs the height, and marks the booking too
 			words, acts = "", []fyne.CanvasObject{see}

@@ -18,6 +18,7 @@ import (
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/assets"
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/core"
 )
@@ -70,7 +71,7 @@ func (l *list) build() {
 // show reads the list again, page by page, in its order. The current row stays with its booking where that is among the
 // first rows.
 func (l *list) show(total int) {
-	l.count.SetContent(xwidget.CountOf(total, "booking", "bookings"))
+	l.count.SetContent(plural.Count(total, "booking", "bookings"))
 	s, f := l.s, l.query()
 	l.grid.Sort, l.grid.SortDescending = f.Sort, f.Desc
 	next := ui.NewPages(s.desk.Work(), func(context.Context) (int, error) { return total, nil },
@@ -162,7 +163,7 @@ func (l *list) columns() []xwidget.Column[row] {
 }
 
 func (s *screen) nightsCell(r row) xwidget.Cell {
-	count := xwidget.CountOf(bookings.ShownNights(r.BookingRow), "night", "nights")
+	count := plural.Count(bookings.ShownNights(r.BookingRow), "night", "nights")
 	return xwidget.Cell{Text: nights(bookings.ShownDates(r.BookingRow), s.desk.Now()), Secondary: count}
 }
 
@@ -237,7 +238,7 @@ func outcome(r bookings.BookingRow) string {
 	case r.LeftOn.IsZero():
 		return "No departure recorded"
 	default:
-		return "Stayed " + xwidget.CountOf(slept, "night", "nights")
+		return "Stayed " + plural.Count(slept, "night", "nights")
 	}
 }
 

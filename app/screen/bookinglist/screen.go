@@ -13,6 +13,7 @@ import (
 	"settle.example/settle/app/ui/forms"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/arrivals/roster"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/bookings/cohort"
@@ -197,7 +198,7 @@ func (s *screen) load() {
 	})
 }
 
-// mark is standing.Mark, unless the room is stopped.
+// mark is [standing.BookingTag], unless the room is stopped.
 func (s *screen) mark(r bookings.BookingRow) (look.Tone, string) {
 	if s.stopped[r.Booking] {
 		return look.Danger, "Not available"
@@ -239,7 +240,7 @@ func (s *screen) read(ctx context.Context, c choices) (got pageData, err error) 
 func (s *screen) subtitle(ctx context.Context, c choices, bedless int) (string, error) {
 	var words []string
 	if bedless > 0 {
-		words = append(words, xwidget.CountOf(bedless, "person needs", "people need")+" a bed")
+		words = append(words, plural.Count(bedless, "person needs", "people need")+" a bed")
 	}
 	most := len(words) + 2
 	for _, m := range []struct {
@@ -257,7 +258,7 @@ func (s *screen) subtitle(ctx context.Context, c choices, bedless int) (string, 
 			return "", err
 		}
 		if n > 0 {
-			words = append(words, xwidget.CountOf(n, m.one, m.many))
+			words = append(words, plural.Count(n, m.one, m.many))
 		}
 	}
 	due, err := s.dueToday(ctx, c)
@@ -282,10 +283,10 @@ func (s *screen) dueToday(ctx context.Context, c choices) ([]string, error) {
 	}
 	before, err := starting(core.Range{To: today})
 	if now > 0 {
-		words = append(words, xwidget.CountOf(now, "arriving today", "arriving today"))
+		words = append(words, plural.Count(now, "arriving today", "arriving today"))
 	}
 	if before > 0 {
-		words = append(words, xwidget.CountOf(before, "arrival overdue", "arrivals overdue"))
+		words = append(words, plural.Count(before, "arrival overdue", "arrivals overdue"))
 	}
 	return words, err
 }

@@ -11,6 +11,7 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/bookcall"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/arrivals/roster"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/core"
@@ -155,7 +156,7 @@ func (t *timeline) draw() {
 
 func (t *timeline) appendRooms(rows []xwidget.TimelineRow) []xwidget.TimelineRow {
 	if len(rows) > 0 || t.got.cut {
-		rows = append(rows, t.roomsHeading(xwidget.CountOf(len(t.rooms), "room", "rooms")))
+		rows = append(rows, t.roomsHeading(plural.Count(len(t.rooms), "room", "rooms")))
 	}
 	for _, room := range t.rooms {
 		rows = room.appendTo(rows, cmp.Or(room.unavailable, room.outcode))

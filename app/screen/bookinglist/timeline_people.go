@@ -10,6 +10,7 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/arrivals/roster"
 	"settle.example/settle/marketplace/core"
@@ -96,7 +97,7 @@ func (s *screen) findLabel() string {
 	case 2:
 		return "Find beds for both"
 	default:
-		return "Find beds for all " + xwidget.FormatCount(n)
+		return "Find beds for all " + plural.Number(n)
 	}
 }
 

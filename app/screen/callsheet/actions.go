@@ -259,7 +259,7 @@ func (s *screen) found() (all []*item) {
 func (s *screen) stop(items []*item) {
 	s.saveAll() // an acceptance must not find its request withdrawn
 	stops := stopsOf(items)
-	title := "Stop the " + xwidget.CountOf(len(stops), "search", "searches") + " in this list?"
+	title := "Stop the " + plural.Count(len(stops), "search", "searches") + " in this list?"
 	if len(items) == 1 {
 		title = "Stop this search for " + items[0].guest + "?"
 	}

@@ -54,7 +54,7 @@ func having(items []*item, status standing.Request) []*item {
 // showNextStep makes the green button confirm the bookings that are ready, and then create the guests' packs.
 func (s *screen) showNextStep(items []*item) {
 	ready, b := len(having(items, standing.RequestReady)), s.nextButton
-	b.Text, b.Hidden = "Confirm "+xwidget.CountOf(ready, "booking", "bookings"), ready == 0 && (!s.packsDue || len(s.expected(items)) == 0)
+	b.Text, b.Hidden = "Confirm "+plural.Count(ready, "booking", "bookings"), ready == 0 && (!s.packsDue || len(s.expected(items)) == 0)
 	if ready == 0 {
 		b.Text = "Create packs"
 	}

@@ -61,7 +61,7 @@ func (s *screen) saveEmails() {
 		if err = s.desk.RecordExport(ctx, accesslog.Of(accesslog.Packs, len(packs))); err != nil {
 			return err
 		}
-		_, err = pack.Folder{Path: folder, Drafts: true, Write: ui.WriteWhole, Progress: progress}.Save(ctx, packs)
+		_, err = pack.Folder{Path: folder, Drafts: true, Write: savefile.Write, Progress: progress}.Save(ctx, packs)
 		return err
 	}, func(saved ui.Outbox) { s.askWhichWereSent(saved, all, packs) })
 }

@@ -120,7 +120,7 @@ func (s *screen) showHeld() {
 	if n := len(held); n > 0 {
 		u.status.Content = fmt.Sprintf("%s You have %.0f seconds to undo this before it is saved.", held[n-1].words, undoTime.Seconds())
 		if n > 1 {
-			u.status.Content += " " + xwidget.CountOf(n-1, "earlier answer is", "earlier answers are") + " also waiting to be saved."
+			u.status.Content += " " + plural.Count(n-1, "earlier answer is", "earlier answers are") + " also waiting to be saved."
 		}
 	}
 	focused, _ := s.focused().(fyne.CanvasObject)

@@ -12,6 +12,7 @@ import (
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/assets"
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/core"
 )
@@ -180,10 +181,10 @@ func (it *item) dueCell(today core.Date) xwidget.Cell {
 func summary(items []*item) string {
 	words := "Nobody to contact"
 	if n := toContact.people(items); n > 0 {
-		words = xwidget.CountOf(n, "person", "people") + " to contact"
+		words = plural.Count(n, "person", "people") + " to contact"
 	}
 	if n := len(having(items, standing.RequestNeedsRoom)); n > 0 {
-		words += " · " + xwidget.CountOf(n, "guest needs", "guests need") + " a room"
+		words += " · " + plural.Count(n, "guest needs", "guests need") + " a room"
 	}
 	return words
 }

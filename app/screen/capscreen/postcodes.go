@@ -10,6 +10,7 @@ import (
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/assets"
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/region"
@@ -29,7 +30,7 @@ func (s *screen) mismatchCard() fyne.CanvasObject {
 		if i > 0 {
 			parts.Add(xwidget.NewRule())
 		}
-		heading := xwidget.NewText(xwidget.Strong, xwidget.CountOf(len(m.Rooms), "room", "rooms")+" in "+m.Outcode)
+		heading := xwidget.NewText(xwidget.Strong, plural.Count(len(m.Rooms), "room", "rooms")+" in "+m.Outcode)
 		row := xwidget.Row(look.Space8, xwidget.Grow(xwidget.VBox(2, heading, xwidget.NewText(xwidget.Body, m.Reason()))))
 		if m.OverCap > 0 {
 			row.Add(xwidget.NewTag(look.Danger, fmt.Sprintf("%d over the cap", m.OverCap)))
@@ -80,7 +81,7 @@ func (s *screen) moveRooms(m region.Mismatch) {
 	move := m.Move(func(r region.Room, err error) { refusals = append(refusals, refusedMove{r, err}) })
 	s.desk.Act(move, "", func(command.Receipt) {
 		if moved := len(m.Rooms) - len(refusals); moved > 0 {
-			s.desk.Toast("Moved "+xwidget.CountOf(moved, "room", "rooms")+" to "+m.Expected.Area+".", nil)
+			s.desk.Toast("Moved "+plural.Count(moved, "room", "rooms")+" to "+m.Expected.Area+".", nil)
 		}
 		if len(refusals) > 0 {
 			s.showRefusedMoves(refusals)
@@ -103,7 +104,7 @@ func (s *screen) showRefusedMoves(refusals []refusedMove) {
 		parts.Add(xwidget.VBox(look.Space4, xwidget.NewText(xwidget.Strong, r.room.Title), xwidget.NewText(xwidget.Body, why),
 			xwidget.NewLink(action, func() { s.desk.Go(ui.ToID(page, r.room.ID)) })))
 	}
-	s.desk.Dialog(xwidget.CountOf(len(refusals), "room", "rooms")+" could not be moved", parts, ui.Verb{Text: "Close", Kind: xwidget.Secondary})
+	s.desk.Dialog(plural.Count(len(refusals), "room", "rooms")+" could not be moved", parts, ui.Verb{Text: "Close", Kind: xwidget.Secondary})
 }
 
 func (s *screen) correctionsCard() fyne.CanvasObject {

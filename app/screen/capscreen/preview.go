@@ -9,6 +9,7 @@ import (
 
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/rentcap"
 	"settle.example/settle/marketplace/rooms"
@@ -67,7 +68,7 @@ func changesOf(p *rentcap.Proposal) fyne.CanvasObject {
 		return box
 	}
 	box.Add(xwidget.NewGrid([]xwidget.Column[rentcap.Difference]{
-		{Title: "Changes in " + xwidget.CountOf(len(p.Differences), "area", "areas"), Flex: 1, Text: func(d rentcap.Difference) string { return d.Area }},
+		{Title: "Changes in " + plural.Count(len(p.Differences), "area", "areas"), Flex: 1, Text: func(d rentcap.Difference) string { return d.Area }},
 		{Title: "Old cap", Width: 96, Right: true, Text: func(d rentcap.Difference) string {
 			if d.Old == 0 {
 				return "None"
@@ -81,7 +82,7 @@ func changesOf(p *rentcap.Proposal) fyne.CanvasObject {
 
 // overCapText says how many rooms a cap would leave above it, and in which areas.
 func overCapText(p rooms.CapPreview) string {
-	all := xwidget.CountOf(p.Live, "live room", "live rooms")
+	all := plural.Count(p.Live, "live room", "live rooms")
 	if p.Live == 0 {
 		return "There are no live rooms to check against this cap."
 	}
@@ -100,5 +101,5 @@ func overCapText(p rooms.CapPreview) string {
 	}
 	return fmt.Sprintf("Settle has checked %s and found %s over this cap (%s). Hosts would need to lower these rents. "+
 		"The rent for agreed bookings will not change.",
-		all, xwidget.FormatCount(p.Over), strings.Join(said, ", "))
+		all, plural.Number(p.Over), strings.Join(said, ", "))
 }

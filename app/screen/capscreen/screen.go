@@ -12,6 +12,7 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/region"
 	"settle.example/settle/marketplace/rentcap"
@@ -218,7 +219,7 @@ func (s *screen) tiles(p rooms.CapPolicy, local []string) fyne.CanvasObject {
 		xwidget.NewStatTile(look.Info, "Cap", strconv.Itoa(p.Percent)+"%", "of the average rent", nil),
 		xwidget.NewStatTile(look.Neutral, "Lowest"+scope, lowest.limit.String(), "a week in "+lowest.area, nil),
 		xwidget.NewStatTile(look.Neutral, "Highest"+scope, highest.limit.String(), "a week in "+highest.area, nil),
-		xwidget.NewStatTile(tone, "Rooms over the cap", xwidget.FormatCount(p.Over), note, nil))
+		xwidget.NewStatTile(tone, "Rooms over the cap", plural.Number(p.Over), note, nil))
 }
 
 // source builds the card of where the figures come from.
@@ -244,7 +245,7 @@ func (s *screen) history() fyne.CanvasObject {
 			parts.Add(xwidget.NewRule())
 		}
 		what := fmt.Sprintf("%d%% from %s", p.Percent, p.From.Long())
-		note := xwidget.CountOf(len(p.Areas), "area", "areas")
+		note := plural.Count(len(p.Areas), "area", "areas")
 		if p.By != "" {
 			note = "Set by " + p.By + " on " + p.At.Date().Long() + " for " + note
 		}

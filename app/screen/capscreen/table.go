@@ -9,6 +9,7 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/assets"
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/internal/written"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/region"
@@ -56,7 +57,7 @@ func areaRows(p rooms.CapPolicy, areas []string) (rows []areaRow) {
 			r.rentsTo = to.Time().Format("Jan 2006")
 		}
 		if area.Sample > 0 {
-			r.sample = xwidget.FormatCount(area.Sample)
+			r.sample = plural.Number(area.Sample)
 		}
 		if area.Base > 0 {
 			r.base, r.factor = area.Base.String(), fmt.Sprintf("%.4f", float64(area.Factor)/10000)

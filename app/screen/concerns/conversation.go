@@ -11,6 +11,7 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/speakup"
@@ -106,7 +107,7 @@ func (c *conversation) draw(concern speakup.Concern, err error) {
 		}
 		rows = append(rows, xwidget.VBox(look.Space4, xwidget.NewText(xwidget.Strong, cmp.Or(m.Guardian, writer)+", "+m.At.String()), text))
 	}
-	news := xwidget.CountOf(len(rows), "message", "messages") + ". Press Ctrl+R to read this page." // others may be listening
+	news := plural.Count(len(rows), "message", "messages") + ". Press Ctrl+R to read this page." // others may be listening
 	c.messages.Objects, c.banners.Objects = []fyne.CanvasObject{xwidget.Announced(news, xwidget.Ruled(rows...))}, c.statusBanners(concern)
 	if c.in.IsWriter() && len(concern.Proposed) > 0 {
 		to := concern.Proposed[0]

@@ -10,8 +10,10 @@ import (
 	"fyne.io/fyne/v2"
 
 	"settle.example/settle/app/look"
+	"settle.example/settle/app/savefile"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/directory"
 	"settle.example/settle/marketplace/imports/intake"
@@ -93,9 +95,9 @@ func (s *screen) export() {
 	own := s.directory.Own()
 	s.desk.Save("Export your own entries", "directory-"+cmp.Or(s.org, "system")+".xlsx", func(path string) {
 		ui.RunLong(s.desk, "Saving "+filepath.Base(path), func(ctx context.Context, _ func(int, int)) error {
-			return ui.WriteWhole(ctx, path, "The directory", intake.DirectoryAs(path, own))
+			return savefile.Write(ctx, path, "The directory", intake.DirectoryAs(path, own))
 		}, func() {
-			ui.Saved(s.desk, "Saved "+xwidget.CountOf(len(own), "entry", "entries")+" to "+path+".", path)
+			ui.Saved(s.desk, "Saved "+plural.Count(len(own), "entry", "entries")+" to "+path+".", path)
 		})
 	})
 }

@@ -11,6 +11,7 @@ import (
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/assets"
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/core"
 )
 
@@ -140,7 +141,7 @@ func (f *filters) bound(dates core.Range) {
 	}
 	f.leaveField.Label = "Leaving date"
 	if dates.Valid() {
-		f.leaveField.Label = "Leaving date (" + xwidget.CountOf(dates.Nights(), "night", "nights") + ")"
+		f.leaveField.Label = "Leaving date (" + plural.Count(dates.Nights(), "night", "nights") + ")"
 	}
 	f.leaveField.Refresh()
 }

@@ -85,7 +85,7 @@ func (s *screen) why() string {
 		with = append(with, "“Own bathroom”")
 	}
 	if len(with) > 0 {
-		words += ", with " + listing.And(with)
+		words += ", with " + plural.And(with)
 	}
 	if s.c.maxWeek > 0 {
 		words += ", costing up to " + s.c.maxWeek.Week()
@@ -111,7 +111,7 @@ func (s *screen) putWays(ways []bookings.SearchWay, advice string) {
 	}
 	buttons := xwidget.Flow(look.Space8)
 	for _, w := range ways {
-		count := xwidget.CountOf(w.Rooms, "room", "rooms")
+		count := plural.Count(w.Rooms, "room", "rooms")
 		if w.Rooms >= firstRooms {
 			count = "50 rooms or more"
 		}

@@ -13,6 +13,7 @@ import (
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/assets"
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/privacy/visibility"
@@ -111,7 +112,7 @@ func (s *screen) showFailure(err error) {
 // showCount says how many rooms there are and in which order.
 func (s *screen) showCount() {
 	n := len(s.hits)
-	words := xwidget.CountOf(n, "room", "rooms")
+	words := plural.Count(n, "room", "rooms")
 	switch n {
 	case 0:
 		words = "No rooms"
@@ -119,7 +120,7 @@ func (s *screen) showCount() {
 		words = "At least " + words
 	}
 	if s.c.Whole() && visibility.Stays.OpenTo(s.desk.Me().Roles) { // for others, the search does not check calendars
-		words += " available for " + xwidget.CountOf(s.c.Dates.Nights(), "night", "nights") + s.shortNoticeCount()
+		words += " available for " + plural.Count(s.c.Dates.Nights(), "night", "nights") + s.shortNoticeCount()
 	} else {
 		words += " listed"
 	}

@@ -8,6 +8,7 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/arrivals/roster"
 	"settle.example/settle/marketplace/bookings"
@@ -124,7 +125,7 @@ func (s *screen) subtitle() string {
 		return describe(s.desk, *a)
 	}
 	if s.bedless > 0 {
-		return xwidget.CountOf(s.bedless, "colleague needs", "colleagues need") + " a bed. Choose who the room is for."
+		return plural.Count(s.bedless, "colleague needs", "colleagues need") + " a bed. Choose who the room is for."
 	}
 	return "Enter the dates first. The results update as you type."
 }
@@ -140,7 +141,7 @@ func describe(desk ui.Desk, a guests.ArrivalRow) string {
 		for i := range needs {
 			needs[i] = listing.Lower(needs[i])
 		}
-		s += " Needs: " + listing.And(needs) + "."
+		s += " Needs: " + plural.And(needs) + "."
 	}
 	if notes := a.Personal.Notes(); notes != nil {
 		s += " Their note says: “" + strings.Join(notes, "; ") + "”."

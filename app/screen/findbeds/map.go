@@ -10,6 +10,7 @@ import (
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/assets"
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/bookings/cohort"
 )
 
@@ -69,7 +70,7 @@ func (s *screen) showLines() {
 	var shown *workplace
 	area := listing.NewRoomMap(s.desk.Reference(), func(rooms []int) { s.openAt(shown, rooms) })
 	grid := xwidget.NewTwoLineGrid([]xwidget.Column[*workplace]{{Title: "Workplace", Cell: func(w *workplace) xwidget.Cell {
-		return xwidget.Cell{Text: listing.PlaceName(w.Place), Secondary: xwidget.CountOf(w.people, "person", "people")}
+		return xwidget.Cell{Text: listing.PlaceName(w.Place), Secondary: plural.Count(w.people, "person", "people")}
 	}}}, xwidget.RowsOf(&places))
 	grid.KeepOrder()
 	grid.OnMoved = func(row int) {

@@ -13,6 +13,7 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/bookings/cohort"
 	"settle.example/settle/marketplace/bookings/phonecall"
@@ -93,7 +94,7 @@ func button(text string, tapped func()) *xwidget.Button {
 }
 
 func nights(r core.Range) string {
-	return r.From.Short() + ", " + xwidget.CountOf(r.Nights(), "night", "nights")
+	return r.From.Short() + ", " + plural.Count(r.Nights(), "night", "nights")
 }
 
 // Content builds the page and begins to place.
@@ -236,7 +237,7 @@ func (s *screen) show(p *cohort.Proposal) {
 	s.remember()
 	s.ask.SetText("Send requests to hosts")
 	if n := countHosts(p); n > 0 {
-		s.ask.SetText("Ask " + xwidget.CountOf(n, "host", "hosts"))
+		s.ask.SetText("Ask " + plural.Count(n, "host", "hosts"))
 		s.ask.Enable()
 	}
 	if len(phonecall.OwnRoomsAmong(p)) > 0 {
@@ -267,7 +268,7 @@ func unapproved(p *cohort.Proposal) string {
 	if len(rooms) == 0 {
 		return ""
 	}
-	return xwidget.CountOf(len(rooms), "room has a host who is", "rooms have hosts who are") + " not approved."
+	return plural.Count(len(rooms), "room has a host who is", "rooms have hosts who are") + " not approved."
 }
 
 func (s *screen) showNotes(warnings ...string) {

@@ -8,6 +8,7 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/bookings/cohort"
 	"settle.example/settle/marketplace/bookings/phonecall"
 	"settle.example/settle/marketplace/command"
@@ -60,7 +61,7 @@ func (s *screen) askToRequest(p *cohort.Proposal, plan *phonecall.CohortPlan, no
 }
 
 func (s *screen) askToBook(p *cohort.Proposal, plan *phonecall.CohortPlan, notes string) {
-	verb := "Book " + xwidget.CountOf(plan.Own, "room", "rooms")
+	verb := "Book " + plural.Count(plan.Own, "room", "rooms")
 	body := "You can book the trust’s own rooms without a request. " +
 		"If another computer manages a room’s calendar, that booking will wait until it has checked the nights."
 	if others := len(plan.Commands) - plan.Own; others > 0 {
@@ -83,7 +84,7 @@ func withWarnings(body string, p *cohort.Proposal, plan *phonecall.CohortPlan) s
 	body = strings.TrimSpace(body + " " + plan.ToCheck())
 	body = strings.TrimSpace(body + " " + unapproved(p))
 	if _, _, without := p.Counts(); without > 0 {
-		body += fmt.Sprintf(" %s still without a bed for some or all of their stay.", xwidget.CountOf(without, "person is", "people are"))
+		body += fmt.Sprintf(" %s still without a bed for some or all of their stay.", plural.Count(without, "person is", "people are"))
 	}
 	return body
 }

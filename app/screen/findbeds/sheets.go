@@ -14,6 +14,7 @@ import (
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/assets"
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/bookings/cohort"
 	"settle.example/settle/marketplace/core"
@@ -179,7 +180,7 @@ func (s *screen) dormantRow(dormant []*cohort.Room) fyne.CanvasObject {
 // helpRow is a suggestion with the way to follow it.
 func (s *screen) helpRow(h cohort.Help) fyne.CanvasObject {
 	words := xwidget.VBox(2, xwidget.NewText(xwidget.Strong, h.Change),
-		xwidget.NewText(xwidget.Muted, xwidget.CountOf(h.More, "more person", "more people")+" would have a bed."))
+		xwidget.NewText(xwidget.Muted, plural.Count(h.More, "more person", "more people")+" would have a bed."))
 	row := xwidget.Row(look.Space8, xwidget.Grow(words))
 	switch {
 	case h.Choice != nil:

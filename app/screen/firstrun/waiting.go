@@ -9,6 +9,7 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/core"
 )
 
@@ -116,8 +117,8 @@ func (w *Waiting) words(j Joining) (now, next string) {
 	name := w.about.name()
 	switch {
 	case j.Linked > 0 && j.Lacks > 0:
-		return "Connected to " + name + ".", xwidget.FormatCount(j.Entries) + " of " +
-			xwidget.CountOf(j.Entries+j.Lacks, "change", "changes") + " received."
+		return "Connected to " + name + ".", plural.Number(j.Entries) + " of " +
+			plural.Count(j.Entries+j.Lacks, "change", "changes") + " received."
 	case j.Linked > 0:
 		return "Connected to " + name + ".", "Your invitation is being checked."
 	case len(w.about.Addresses) > 0:

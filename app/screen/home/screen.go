@@ -71,7 +71,7 @@ type screen struct {
 	latest ui.Latest
 	folds  parts.Folds
 
-	sections []cards.OwnSection // see [NewWith]
+	sections []cards.OwnSection // see [New]
 	repay    *fyne.Container    // see loadRepayments
 	rentLoad ui.Latest
 

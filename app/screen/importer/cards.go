@@ -12,6 +12,7 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/imports/intake"
 )
@@ -112,7 +113,7 @@ func (s *screen) counts() string {
 		words string
 	}{{p.New, "new"}, {p.Updated, "changed"}, {p.Unchanged, "unchanged"}, {len(p.Rejected), "rejected"}} {
 		if of.n > 0 {
-			said = append(said, xwidget.FormatCount(of.n)+" "+of.words)
+			said = append(said, plural.Number(of.n)+" "+of.words)
 		}
 	}
 	return strings.TrimSuffix(s.kind.count(p.Rows())+": "+strings.Join(said, ", "), ": ")
@@ -128,22 +129,22 @@ func (s *screen) summary() fyne.CanvasObject {
 	switch n := len(t.Rows); n {
 	case 0:
 	case 1:
-		where += ", row " + xwidget.FormatCount(t.Rows[0].Line)
+		where += ", row " + plural.Number(t.Rows[0].Line)
 	default:
-		where += fmt.Sprintf(", rows %s to %s", xwidget.FormatCount(t.Rows[0].Line), xwidget.FormatCount(t.Rows[n-1].Line))
+		where += fmt.Sprintf(", rows %s to %s", plural.Number(t.Rows[0].Line), plural.Number(t.Rows[n-1].Line))
 	}
 	card := xwidget.VBox(look.Space16)
 	if s.plan != nil {
 		counts := s.counts()
 		if n := len(s.plan.LeftOut); n > 0 {
-			counts += ". " + xwidget.CountOf(n, "other line", "other lines") + " left out."
+			counts += ". " + plural.Count(n, "other line", "other lines") + " left out."
 		}
 		lines := xwidget.VBox(look.Space4, xwidget.NewLiveText(xwidget.Strong, counts))
 		for _, part := range s.parts() {
 			lines.Add(xwidget.NewLiveText(xwidget.Strong, part.counts()))
 		}
 		if s.plan.Hosts != nil && s.plan.Hosts.New > 0 {
-			lines.Add(xwidget.NewLiveText(xwidget.Strong, xwidget.CountOf(s.plan.Hosts.New, "new host", "new hosts")))
+			lines.Add(xwidget.NewLiveText(xwidget.Strong, plural.Count(s.plan.Hosts.New, "new host", "new hosts")))
 		}
 		card.Add(lines)
 		for _, q := range s.plan.Questions {
@@ -501,4 +502,4 @@ func first(t *intake.Table, column int) string {
 }
 
 // count returns a number of what the list holds: 24 people.
-func (k kind) count(n int) string { return xwidget.CountOf(n, k.one, k.many) }
+func (k kind) count(n int) string { return plural.Count(n, k.one, k.many) }

@@ -10,6 +10,7 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/imports/intake"
 )
 
@@ -27,7 +28,7 @@ func (s *screen) loadEarlier() {
 func (s *screen) earlierCard() fyne.CanvasObject {
 	rows := xwidget.VBox(look.Space8)
 	for _, l := range s.earlier {
-		text := filepath.Base(l.File) + ", " + xwidget.CountOf(l.Rows, "row", "rows")
+		text := filepath.Base(l.File) + ", " + plural.Count(l.Rows, "row", "rows")
 		if len(l.Retry) > 0 {
 			text += " (partly undone)"
 		}
@@ -50,7 +51,7 @@ func (s *screen) withdraw(l intake.Last) {
 			stopped, err = l.StopSearches(ctx, s.store)
 			return err
 		}, func() {
-			s.desk.Toast("Settle has stopped "+xwidget.CountOf(stopped, "search or request", "searches and requests")+".", nil)
+			s.desk.Toast("Settle has stopped "+plural.Count(stopped, "search or request", "searches and requests")+".", nil)
 		})
 	})
 }

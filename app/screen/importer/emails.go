@@ -12,6 +12,7 @@ import (
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/imports/intake"
 	"settle.example/settle/marketplace/members"
@@ -29,7 +30,7 @@ func (o origin) name() string {
 	if len(o.paths) == 0 {
 		return "Clipboard"
 	}
-	return xwidget.CountOf(len(o.paths), "saved email", "saved emails")
+	return plural.Count(len(o.paths), "saved email", "saved emails")
 }
 
 func isSavedEmail(path string) bool {

@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"settle.example/settle/app/ui"
-	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/imports"
@@ -108,7 +108,7 @@ var kinds = []kind{
 				return strings.Join(append(append([]string{}, f.Outcodes...), f.Airports...), ", ")
 			}},
 			{"Maximum people", []string{"capacity"}, 1, func(_ *screen, c command.Command) string {
-				return xwidget.FormatCount(max(1, c.(imports.ImportOffer).Facts.Capacity))
+				return plural.Number(max(1, c.(imports.ImportOffer).Facts.Capacity))
 			}},
 			{"Trust", []string{"trust_ods"}, 1.4, func(s *screen, c command.Command) string {
 				return s.desk.Reference().OrganisationName(c.(imports.ImportOffer).Facts.Org)

@@ -11,6 +11,7 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/internal/written"
 	"settle.example/settle/marketplace/amend"
 	"settle.example/settle/marketplace/command"
@@ -39,7 +40,7 @@ func messageCard[T any](title string, all []T, say func(T) fyne.CanvasObject, ac
 		parts.Add(say(one))
 	}
 	if more := len(all) - maxListed; more > 0 {
-		parts.Add(xwidget.NewText(xwidget.Muted, "And "+xwidget.FormatCount(more)+" more."))
+		parts.Add(xwidget.NewText(xwidget.Muted, "And "+plural.Number(more)+" more."))
 	}
 	return xwidget.NewTitledCard(title, parts, acts...)
 }
@@ -101,7 +102,7 @@ func (s *screen) notes() fyne.CanvasObject {
 	notes, aboutRows := s.plan.Notes()[len(s.topCautions()):], 0
 	for i, note := range notes {
 		if aboutRows += min(len(note.Lines), 1); aboutRows > 4*maxListed {
-			parts.Add(xwidget.NewText(xwidget.Muted, "And "+xwidget.FormatCount(len(notes)-i)+" more."))
+			parts.Add(xwidget.NewText(xwidget.Muted, "And "+plural.Number(len(notes)-i)+" more."))
 			break
 		}
 		parts.Add(xwidget.NewText(xwidget.Body, note.String()))
@@ -122,14 +123,14 @@ func (s *screen) ending() fyne.CanvasObject {
 	}
 	if n := s.result.Requested; s.ended == nil && n > 0 {
 		return xwidget.NewBanner(xwidget.BannerWarning, "Imported, but not all confirmed", s.outcome()+" "+
-			xwidget.CountOf(n, "stay is only a request", "stays are only requests")+". Check the Bookings page, because requests expire.", back)
+			plural.Count(n, "stay is only a request", "stays are only requests")+". Check the Bookings page, because requests expire.", back)
 	}
 	if s.ended == nil {
 		thank := xwidget.NewButton(xwidget.Secondary, "Thank them by email", s.thank)
 		thank.Hidden = s.signUps == nil
 		return xwidget.NewBanner(xwidget.BannerSuccess, "Imported", s.outcome(), thank, back)
 	}
-	sentence := xwidget.FormatCount(s.result.Accepted) + " of " + s.kind.count(s.plan.Accepted()) + " imported so far."
+	sentence := plural.Number(s.result.Accepted) + " of " + s.kind.count(s.plan.Accepted()) + " imported so far."
 	return xwidget.NewBanner(xwidget.BannerWarning, "The import stopped", sentence,
 		xwidget.NewButton(xwidget.Primary, "Continue", s.do), back)
 }
@@ -141,7 +142,7 @@ func (s *screen) outcome() string {
 		if len(parts) == 0 {
 			return s.kind.count(n)
 		}
-		return xwidget.FormatCount(n)
+		return plural.Number(n)
 	}
 	came := r.Accepted
 	if came == s.plan.Accepted() { // else some were refused on the way
@@ -160,13 +161,13 @@ func (s *screen) outcome() string {
 		parts = append(parts, count(r.Rejected)+" rejected")
 	}
 	if s.plan.Hosts != nil && s.plan.Hosts.New > 0 {
-		parts = append(parts, xwidget.CountOf(s.plan.Hosts.New, "host", "hosts")+" added")
+		parts = append(parts, plural.Count(s.plan.Hosts.New, "host", "hosts")+" added")
 	}
 	if n := len(s.plan.Reminders); n > 0 {
-		parts = append(parts, xwidget.CountOf(n, "reminder", "reminders")+" saved")
+		parts = append(parts, plural.Count(n, "reminder", "reminders")+" saved")
 	}
 	if n := len(s.plan.LeftOut); n > 0 && !s.isPart {
-		parts = append(parts, xwidget.CountOf(n, "line", "lines")+" left out")
+		parts = append(parts, plural.Count(n, "line", "lines")+" left out")
 	}
 	return cmp.Or(strings.Join(parts, ", "), "No "+s.kind.many) + "." + s.partsOutcome()
 }

@@ -10,6 +10,7 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/imports"
@@ -203,7 +204,7 @@ func (s *screen) invite(path string) {
 // countUndone counts records if the import had several kinds.
 func (k kind) countUndone(n int) string {
 	if k.Name == intake.People.Name || k.Name == intake.Stays.Name {
-		return xwidget.CountOf(n, "record", "records")
+		return plural.Count(n, "record", "records")
 	}
 	return k.count(n)
 }

@@ -11,6 +11,7 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/imports/intake"
 	"settle.example/settle/marketplace/rooms"
@@ -34,11 +35,11 @@ func (s *screen) refused() fyne.CanvasObject {
 		if len(c.Lines) > 0 {
 			first = strconv.Itoa(c.Lines[0])
 		}
-		rows = append(rows, refusalRow(xwidget.Body, xwidget.FormatCount(len(c.Lines)), first, s.reason(c)))
+		rows = append(rows, refusalRow(xwidget.Body, plural.Number(len(c.Lines)), first, s.reason(c)))
 	}
 	if more := len(causes) - maxCauses; more > 0 {
 		rows = append(rows, xwidget.NewText(xwidget.Muted, "Save the rejected rows to see "+
-			xwidget.CountOf(more, "more reason.", "more reasons.")))
+			plural.Count(more, "more reason.", "more reasons.")))
 	}
 	if s.plan.NeedsHomesOnly {
 		allow := listing.HomesOnlyButton(s.desk, s.makePlan)
@@ -83,7 +84,7 @@ func linesOf(c intake.Cause) string {
 		lines = append(lines, strconv.Itoa(line))
 	}
 	if more := len(c.Lines) - len(lines); more > 0 {
-		return "Lines: " + strings.Join(lines, ", ") + " and " + xwidget.FormatCount(more) + " more"
+		return "Lines: " + strings.Join(lines, ", ") + " and " + plural.Number(more) + " more"
 	}
 	return "Lines: " + strings.Join(lines, ", ")
 }

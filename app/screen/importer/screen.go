@@ -13,6 +13,7 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/imports/intake"
@@ -382,7 +383,7 @@ func (s *screen) action() []fyne.CanvasObject {
 	case s.result == nil && s.accepted() > 0:
 		return []fyne.CanvasObject{xwidget.NewButton(xwidget.Primary, "Import "+s.kind.count(s.plan.Accepted()), s.do)}
 	case s.result == nil && s.plan != nil && len(s.plan.Reminders) > 0:
-		return []fyne.CanvasObject{xwidget.NewButton(xwidget.Primary, "Save "+xwidget.CountOf(len(s.plan.Reminders), "reminder", "reminders"), s.do)}
+		return []fyne.CanvasObject{xwidget.NewButton(xwidget.Primary, "Save "+plural.Count(len(s.plan.Reminders), "reminder", "reminders"), s.do)}
 	}
 	return nil
 }

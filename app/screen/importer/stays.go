@@ -4,7 +4,7 @@ import (
 	"strings"
 
 	"settle.example/settle/app/ui"
-	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/imports"
 	"settle.example/settle/marketplace/imports/intake"
@@ -24,7 +24,7 @@ var staysKind = kind{
 		{"Host or room", nil, 1.3, ofStay(func(c imports.ImportStay) string { return c.Place })},
 		{"First night", []string{"from"}, 1.2, ofStay(func(c imports.ImportStay) string { return c.Stay.Nights.From.Long() })},
 		{"Leaving date", nil, 1.2, ofStay(func(c imports.ImportStay) string { return c.Stay.Nights.To.Long() })},
-		{"Nights", nil, .5, ofStay(func(c imports.ImportStay) string { return xwidget.FormatCount(c.Stay.Nights.Nights()) })},
+		{"Nights", nil, .5, ofStay(func(c imports.ImportStay) string { return plural.Number(c.Stay.Nights.Nights()) })},
 		{"Rent", []string{"rent_week", "rent_total"}, 1, ofStay(func(c imports.ImportStay) string {
 			if c.Stay.Nights.Nights() == 0 {
 				return "To be cancelled"

@@ -9,6 +9,7 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/internal/written"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/region"
@@ -248,7 +249,7 @@ func (h *homeStep) listHomes(a *answers) {
 	for _, home := range h.s.homesFor(a) {
 		options = append(options, xwidget.Option{
 			Value: home.Home.String(), Label: cmp.Or(home.Address, "The saved address in "+cmp.Or(home.Outcode, "Settle")),
-			Note: xwidget.CountOf(home.RoomCount, "room", "rooms"),
+			Note: plural.Count(home.RoomCount, "room", "rooms"),
 		})
 	}
 	h.fHome.Hidden = len(options) == 0

@@ -11,6 +11,7 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/members"
@@ -66,7 +67,7 @@ func (s *screen) whoAddsHosts() string {
 	case n == 1:
 		return "Your coordinator, " + s.coordinators[0] + ","
 	case n > 1 && n <= mostNamed:
-		return "Your coordinators, " + listing.And(s.coordinators) + ","
+		return "Your coordinators, " + plural.And(s.coordinators) + ","
 	}
 	return "Your coordinators"
 }

@@ -16,6 +16,7 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/rooms/photo"
 )
@@ -121,7 +122,7 @@ func (p *photosStep) take(paths []string) {
 	p.busy = true
 	var added []picture
 	var troubles []string
-	p.s.desk.Long("Preparing "+xwidget.CountOf(len(paths), "photo", "photos"), func(ctx context.Context, progress func(done, total int)) error {
+	p.s.desk.Long("Preparing "+plural.Count(len(paths), "photo", "photos"), func(ctx context.Context, progress func(done, total int)) error {
 		for i, path := range paths {
 			if ctx.Err() != nil {
 				return nil // what is ready stays
@@ -178,7 +179,7 @@ func (p *photosStep) show() {
 	for i := range p.pictures {
 		tiles = append(tiles, p.tile(i))
 	}
-	p.count.Content = xwidget.CountOf(len(p.pictures), "photo", "photos") + " added (maximum " + strconv.Itoa(core.MaxPhotos) + ")"
+	p.count.Content = plural.Count(len(p.pictures), "photo", "photos") + " added (maximum " + strconv.Itoa(core.MaxPhotos) + ")"
 	if len(tiles) > 0 {
 		p.list.Add(xwidget.Columns(3, 170, look.Space16, tiles...))
 		p.list.Add(xwidget.NewText(xwidget.Caption, "The first photo appears in lists of rooms. "+

@@ -9,8 +9,8 @@ import (
 
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
-	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/rooms"
@@ -142,7 +142,7 @@ func (f *safetyStep) arrange(a *answers) {
 		f.fWiring.Hint = "This is not usually needed if the guest shares living space."
 	}
 	_, titles := f.otherRooms(a)
-	f.share.Label, f.share.Hidden = "Also use these dates for "+listing.And(titles)+", at the same address", len(titles) == 0
+	f.share.Label, f.share.Hidden = "Also use these dates for "+plural.And(titles)+", at the same address", len(titles) == 0
 	f.share.Refresh()
 }
 

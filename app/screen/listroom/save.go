@@ -7,7 +7,7 @@ import (
 	"slices"
 
 	"settle.example/settle/app/ui"
-	"settle.example/settle/app/ui/listing"
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/imports"
@@ -201,7 +201,7 @@ func (s *screen) change(all []command.Command, a answers, live bool) {
 			toast = s.desk.Sharing().WithDelay("The listing for “" + a.Title + "” is live. Recruitment leads can now request the room.")
 		}
 		if len(s.sharedWith) > 0 {
-			toast += " The dates have also been saved for " + listing.And(s.sharedWith) + "."
+			toast += " The dates have also been saved for " + plural.And(s.sharedWith) + "."
 		}
 	}
 	s.desk.Try(all[0], toast, func(command.Receipt) {

@@ -13,6 +13,7 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/volunteers/match"
@@ -77,7 +78,7 @@ func (s *cohort) volunteerCell(l match.Line) xwidget.Cell {
 	}
 	reserves := "No reserve volunteers"
 	if n := len(l.Volunteers) - 1; n > 0 {
-		reserves = xwidget.CountOf(n, "reserve volunteer", "reserve volunteers")
+		reserves = plural.Count(n, "reserve volunteer", "reserve volunteers")
 	}
 	if s.choice.Order[l.Arrival] != nil {
 		reserves = dotted("Chosen by you", reserves)
@@ -249,7 +250,7 @@ func unapprovedWords(p *match.Proposal) string {
 	if len(unapproved) == 0 {
 		return ""
 	}
-	return "\n\n" + xwidget.CountOf(len(unapproved), "volunteer who may be asked is", "volunteers who may be asked are") +
+	return "\n\n" + plural.Count(len(unapproved), "volunteer who may be asked is", "volunteers who may be asked are") +
 		" not approved."
 }
 
@@ -277,7 +278,7 @@ func (s *cohort) send(p *match.Proposal) {
 			return
 		}
 		s.propose()
-		s.desk.Sheet(xwidget.CountOf(len(refused), "request was", "requests were")+" not sent", xwidget.Ruled(refused...))
+		s.desk.Sheet(plural.Count(len(refused), "request was", "requests were")+" not sent", xwidget.Ruled(refused...))
 	}, func(err error) {
 		s.desk.Fail(err)
 		s.show(p)

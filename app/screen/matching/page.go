@@ -11,6 +11,7 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/bookcall"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/pack"
@@ -110,7 +111,7 @@ func dotted(parts ...string) string {
 	return strings.Join(slices.DeleteFunc(slices.Clone(parts), func(s string) bool { return s == "" }), " · ")
 }
 
-func people(n int) string { return xwidget.CountOf(n, "person", "people") }
+func people(n int) string { return plural.Count(n, "person", "people") }
 
 // landing is empty for a colleague who already lives here.
 func (p *page) landing(at core.Instant) string {

@@ -113,10 +113,10 @@ func (l *shortlist) otherRows() (rows []fyne.CanvasObject) {
 	for i, c := range rest[:min(len(rest), l.others)] {
 		if i == 0 {
 			rows = append(rows, xwidget.VBox(2, xwidget.NewText(xwidget.Heading, "Other volunteers"),
-				xwidget.NewText(xwidget.Caption, fmt.Sprintf("You can have up to %d volunteers on the list.", match.MaxCallList))))
+				xwidget.NewText(xwidget.Caption, fmt.Sprintf("You can have up to %d volunteers on the list.", core.MaxCallList))))
 		}
 		add := l.editing(button("Add", nil), fmt.Sprint("add", i), func() { l.chosen = append(l.chosen, c) })
-		if len(l.chosen) >= match.MaxCallList {
+		if len(l.chosen) >= core.MaxCallList {
 			add.Disable()
 		}
 		rows = append(rows, xwidget.Row(look.Space8, xwidget.Grow(describe(c.Name, c)), add))

@@ -13,6 +13,7 @@ import (
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/assets"
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/internal/written"
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/core"
@@ -66,7 +67,7 @@ func (s *waitingList) Reload(core.Change) {
 func (s *waitingList) show(found waiting.List) {
 	s.all = found.People
 	s.list()
-	count := xwidget.CountOf(len(s.all), "person is", "people are") + " waiting for help"
+	count := plural.Count(len(s.all), "person is", "people are") + " waiting for help"
 	if s.filter.Recent {
 		count = waiting.RecentHeadline(len(s.all))
 	}
@@ -107,7 +108,7 @@ func awaitedWords(p waiting.Person) string {
 func dueCell(p waiting.Person) xwidget.Cell {
 	due := p.Awaited[0].Due
 	if due < p.Today {
-		return xwidget.Cell{Tag: xwidget.CountOf(int(p.Today-due), "day", "days") + " overdue", Tone: look.Warning, Order: due.Short()}
+		return xwidget.Cell{Tag: plural.Count(int(p.Today-due), "day", "days") + " overdue", Tone: look.Warning, Order: due.Short()}
 	}
 	return xwidget.Cell{Text: due.Short()}
 }

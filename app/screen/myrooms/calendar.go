@@ -13,6 +13,7 @@ import (
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/rooms"
@@ -82,7 +83,7 @@ func (c *calendar) show(d *rooms.RoomDetail, others []rooms.RoomRow) {
 	words := ""
 	switch {
 	case len(d.Asks) > 0:
-		words = xwidget.CountOf(len(d.Asks), "change is", "changes are") + " waiting to be confirmed. " +
+		words = plural.Count(len(d.Asks), "change is", "changes are") + " waiting to be confirmed. " +
 			"This will happen automatically when the computer that manages this calendar connects."
 	case !d.KeptHere:
 		words = "Another computer manages this room’s calendar. Nights will only be blocked once that computer receives " +

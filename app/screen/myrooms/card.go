@@ -16,6 +16,7 @@ import (
 	"settle.example/settle/app/ui/parts"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/rooms"
@@ -160,7 +161,7 @@ func next(r rooms.RoomRow) string {
 	case !r.NextFrom.IsZero():
 		return "The next booking starts on " + r.NextFrom.Long() + "."
 	case r.Open > 0:
-		return xwidget.CountOf(r.Open, "active booking or request", "active bookings or requests") + "."
+		return plural.Count(r.Open, "active booking or request", "active bookings or requests") + "."
 	}
 	return "No upcoming guests."
 }

@@ -12,6 +12,7 @@ import (
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/ui/parts"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
@@ -122,7 +123,7 @@ func (s *hosting) addTo(p *cards.OwnPage, m listData) {
 		p.Offers = append(p.Offers, s.roomCard(p, r, m.notes[r.Room], len(m.rooms) == 1))
 	}
 	if n := m.counts[allRooms]; n > len(m.rooms) {
-		p.Folds = append(p.Folds, xwidget.NewLink("View all "+xwidget.CountOf(n, "room", "rooms"), func() { s.desk.Go(ui.To(ui.PageMyRooms)) }))
+		p.Folds = append(p.Folds, xwidget.NewLink("View all "+plural.Count(n, "room", "rooms"), func() { s.desk.Go(ui.To(ui.PageMyRooms)) }))
 	}
 	if len(m.past) > 0 || len(m.rooms) > 0 && cards.OwnPageIsHome(s.desk.Me()) {
 		p.Folds = append(p.Folds, s.folds.New("past", "Past guests", func() fyne.CanvasObject { return s.pastGuests(m.past) }))

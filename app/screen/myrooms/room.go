@@ -15,6 +15,7 @@ import (
 	"settle.example/settle/app/ui/parts"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/members"
@@ -151,7 +152,7 @@ func (s *roomPage) subtitle() string {
 	d := &s.d
 	switch {
 	case waiting(s.requests) > 0:
-		return xwidget.CountOf(waiting(s.requests), "request is", "requests are") + " waiting for your answer."
+		return plural.Count(waiting(s.requests), "request is", "requests are") + " waiting for your answer."
 	case d.Reprice:
 		return "This room is over the rent cap. It is hidden from searches until you lower the rent."
 	case d.StateNow == core.RoomLapsed && d.ChecksOver(core.DateOf(s.desk.Now())):

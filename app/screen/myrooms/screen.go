@@ -12,6 +12,7 @@ import (
 	"settle.example/settle/app/ui/cards"
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/members"
@@ -155,7 +156,7 @@ func (s *list) show(m listData) {
 		defer s.root.Refresh()
 	}
 	if s.table != nil {
-		s.header.SetTitle(s.title(), "You manage "+xwidget.CountOf(m.counts[allRooms], "room", "rooms")+".")
+		s.header.SetTitle(s.title(), "You manage "+plural.Count(m.counts[allRooms], "room", "rooms")+".")
 		s.table.show(m)
 		return
 	}

@@ -14,6 +14,7 @@ import (
 	"settle.example/settle/app/ui/forms"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/rooms"
 )
@@ -131,12 +132,12 @@ func (t *table) choose(r ui.Route) {
 // show updates the counts and notices.
 func (t *table) show(m listData) {
 	for i, chip := range t.chips {
-		chip.Text = subsets[i].label + " " + xwidget.FormatCount(m.counts[i])
+		chip.Text = subsets[i].label + " " + plural.Number(m.counts[i])
 		chip.Refresh()
 	}
 	t.notices.Objects = cards.Repayments(t.s.desk, m.money.rent)
 	n := waiting(m.requests)
-	t.requests.Text, t.requests.Hidden = xwidget.CountOf(n, "request", "requests")+" to answer", n == 0
+	t.requests.Text, t.requests.Hidden = plural.Count(n, "request", "requests")+" to answer", n == 0
 	if m.approval.Host {
 		t.notices.Add(forms.ApprovalProgress(m.approval))
 	}

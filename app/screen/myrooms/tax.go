@@ -11,6 +11,7 @@ import (
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/nights"
@@ -164,7 +165,7 @@ func (s *tax) tiles(y nights.HostYear) fyne.CanvasObject {
 		left, tone, label = -left, look.Warning, "Over the limit"
 	}
 	return xwidget.Columns(3, 200, look.PageGap,
-		xwidget.NewStatTile(look.Info, "Earned so far", y.Earned.String(), "for "+xwidget.CountOf(y.Nights, "night", "nights"), nil),
+		xwidget.NewStatTile(look.Info, "Earned so far", y.Earned.String(), "for "+plural.Count(y.Nights, "night", "nights"), nil),
 		xwidget.NewStatTile(look.Purple, "Expected for the year", y.Expected.String(), "including future bookings", nil),
 		xwidget.NewStatTile(tone, label, left.String(), note, nil))
 }
@@ -232,7 +233,7 @@ func (s *tax) table(y nights.HostYear) fyne.CanvasObject {
 			}
 			return xwidget.Cell{Text: r.Title, Bold: true}
 		}},
-		{Title: "Nights", Width: 90, Right: true, Text: func(r nights.HostIncome) string { return xwidget.FormatCount(r.Nights) }},
+		{Title: "Nights", Width: 90, Right: true, Text: func(r nights.HostIncome) string { return plural.Number(r.Nights) }},
 		{Title: "Earned", Width: 120, Right: true, Text: func(r nights.HostIncome) string { return r.Earned.String() }},
 		{Title: "Expected", Width: 120, Right: true, Text: func(r nights.HostIncome) string { return r.Amount.String() }},
 	}, xwidget.RowsOf(&y.PerBooking))

@@ -9,6 +9,7 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/nights"
 	"settle.example/settle/marketplace/report"
 )
@@ -88,7 +89,7 @@ func (s *screen) helpFigures() fyne.CanvasObject {
 	var tiles []fyne.CanvasObject
 	for kind := range nights.HelpKinds {
 		f := s.help.Whole.Of[kind]
-		tiles = append(tiles, xwidget.NewStatTile(look.Info, kind.Label(), xwidget.FormatCount(f.Given), "for "+people(f.People), nil))
+		tiles = append(tiles, xwidget.NewStatTile(look.Info, kind.Label(), plural.Number(f.Given), "for "+people(f.People), nil))
 	}
 	return xwidget.VBox(look.PageGap, xwidget.Columns(len(tiles), 160, look.PageGap, tiles...), waiting, s.table.root)
 }

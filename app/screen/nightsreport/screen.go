@@ -231,7 +231,7 @@ func (s *screen) subtitle() string {
 		line += " from all trusts"
 	}
 	if whole.Planned > 0 {
-		line += ", with " + xwidget.FormatCount(whole.Planned) + " more planned"
+		line += ", with " + plural.Number(whole.Planned) + " more planned"
 	}
 	return line
 }

@@ -7,6 +7,7 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/nights"
 	"settle.example/settle/marketplace/report"
 )
@@ -61,9 +62,9 @@ func (t *table) build() {
 	}
 	t.grid = xwidget.NewGrid([]xwidget.Column[nights.Row]{
 		{Title: groupingOf(t.s.by).label, Flex: 2, Bold: true, Text: t.s.keyOf},
-		{Title: "Provided", Width: 100, Right: true, Text: func(r nights.Row) string { return xwidget.FormatCount(r.Nights) }},
-		{Title: "Planned", Width: 100, Right: true, Text: func(r nights.Row) string { return xwidget.FormatCount(r.Planned) }},
-		{Title: "People", Width: 90, Right: true, HideBelow: 700, Text: func(r nights.Row) string { return xwidget.FormatCount(r.People) }},
+		{Title: "Provided", Width: 100, Right: true, Text: func(r nights.Row) string { return plural.Number(r.Nights) }},
+		{Title: "Planned", Width: 100, Right: true, Text: func(r nights.Row) string { return plural.Number(r.Planned) }},
+		{Title: "People", Width: 90, Right: true, HideBelow: 700, Text: func(r nights.Row) string { return plural.Number(r.People) }},
 		{Title: "Rent agreed", Width: 130, Right: true, HideBelow: 620, Text: func(r nights.Row) string { return r.Rent.String() }},
 		{Title: "Saved", Width: 130, Right: true, Text: func(r nights.Row) string { return saved(r.Saving, r.SavingUnknown()) }},
 	}, xwidget.RowsOf(&t.s.got.rows))

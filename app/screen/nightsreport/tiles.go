@@ -7,6 +7,7 @@ import (
 
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/nights"
 	"settle.example/settle/marketplace/report"
@@ -36,8 +37,8 @@ func newTiles(s *screen) *tiles {
 }
 
 func (t *tiles) set(whole nights.Row, unrecorded int) {
-	t.slept.Set(look.Info, xwidget.FormatCount(whole.Nights), cmp.Or(report.NotRecordedYet(unrecorded), "for "+people(whole.People)))
-	t.planned.Set(look.Purple, xwidget.FormatCount(whole.Planned), "agreed for future dates")
+	t.slept.Set(look.Info, plural.Number(whole.Nights), cmp.Or(report.NotRecordedYet(unrecorded), "for "+people(whole.People)))
+	t.planned.Set(look.Purple, plural.Number(whole.Planned), "agreed for future dates")
 	t.rent.Set(look.Neutral, whole.Rent.String(), "for guests’ stays so far")
 	if whole.SavingUnknown() {
 		t.saving.Set(look.Neutral, report.NotKnown, "no average rent to compare")

@@ -12,6 +12,7 @@ import (
 	"settle.example/settle/app/ui/forms"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/privacy/visibility"
 	"settle.example/settle/marketplace/volunteers"
@@ -60,7 +61,7 @@ func (s *screen) pairing(p volunteers.PairingRow) fyne.CanvasObject {
 		line = append(line, p.Reason.Label())
 	}
 	if n := len(p.Contacts); n > 0 {
-		line = append(line, xwidget.CountOf(n, "contact recorded", "contacts recorded"))
+		line = append(line, plural.Count(n, "contact recorded", "contacts recorded"))
 	}
 	words := []fyne.CanvasObject{xwidget.NewText(xwidget.Strong, p.Guest)}
 	if len(line) > 0 {

@@ -3,6 +3,7 @@ package packscreen
 import (
 	"context"
 
+	"settle.example/settle/app/savefile"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/marketplace/pack"
 	"settle.example/settle/marketplace/privacy/accesslog"
@@ -18,7 +19,7 @@ func writePacks(desk ui.Desk, read func(context.Context) ([]pack.Member, error),
 		if err := desk.RecordExport(ctx, accesslog.Of(accesslog.Packs, len(members))); err != nil {
 			return err
 		}
-		*saved, err = pack.Folder{Path: folder, Drafts: true, Write: ui.WriteWhole, Progress: progress}.Save(ctx, members)
+		*saved, err = pack.Folder{Path: folder, Drafts: true, Write: savefile.Write, Progress: progress}.Save(ctx, members)
 		return err
 	}
 }

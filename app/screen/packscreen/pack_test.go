@@ -21,7 +21,7 @@ func TestOnePressWritesThePageAndTheCalendar(t *testing.T) {
 	s.Do(s.Founder, readPack(s, kofi).MarkSent())
 	s.ChangeGuest(kofi, landLater)
 	d := s.Desk(s.Founder)
-	d.Prefs[pack.SettingPhone], d.Pick = "+44 7700 900555", t.TempDir()
+	d.Prefs[command.SettingLeadPhone], d.Pick = "+44 7700 900555", t.TempDir()
 	d.Put(packscreen.New(d, s.Founder.Store, ui.ToID(ui.PagePack, kofi)))
 	uitest.Wants(t, d.Page(), "Plans have changed since this pack was sent", "Save pack", "+44 7700 900555")
 	uitest.Lacks(t, uitest.Unfold(d.Page()), "clocks go")

@@ -12,9 +12,9 @@ import (
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/amend"
 	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/members"
-	"settle.example/settle/marketplace/pack"
 	"settle.example/settle/marketplace/sqlite/storetest"
 )
 
@@ -78,7 +78,7 @@ func TestTextThatIsNotAPhoneNumberIsNotSavedOrRemembered(t *testing.T) {
 	} {
 		const refusal, number = "Enter a full phone number", "+44 1483 571122 ext 4321"
 		d := s.Desk(s.Founder)
-		d.Prefs[pack.SettingPhone], d.Pick = "old text", filepath.Join(t.TempDir(), "p.pdf")
+		d.Prefs[command.SettingLeadPhone], d.Pick = "old text", filepath.Join(t.TempDir(), "p.pdf")
 		d.Put(page(d))
 		uitest.Wants(t, d.Page(), refusal)
 		phoneBox(d).SetText("abcabc")
@@ -86,13 +86,13 @@ func TestTextThatIsNotAPhoneNumberIsNotSavedOrRemembered(t *testing.T) {
 		uitest.Press(t, d, save)
 		uitest.Wants(t, d.Page(), refusal)
 		expect.Len(t, d.Exports, 0)
-		expect.Equal(t, d.Prefs[pack.SettingPhone], "old text")
+		expect.Equal(t, d.Prefs[command.SettingLeadPhone], "old text")
 
 		phoneBox(d).SetText(number)
 		uitest.Press(t, d, save)
 		uitest.Lacks(t, d.Page(), refusal)
 		expect.Len(t, d.Exports, 1)
-		expect.Equal(t, d.Prefs[pack.SettingPhone], number)
+		expect.Equal(t, d.Prefs[command.SettingLeadPhone], number)
 	}
 }
 

@@ -11,6 +11,7 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/privacy/accesslog"
 	"settle.example/settle/marketplace/report"
@@ -131,7 +132,7 @@ func (t *accessLog) head() (subtitle string, actions []fyne.CanvasObject) {
 	if t.rows = t.all.Where(t.filter()); len(t.rows) == 0 {
 		return "Changes to access, erasures and exports", nil
 	}
-	return xwidget.CountOf(len(t.rows), "event", "events") + ", newest first",
+	return plural.Count(len(t.rows), "event", "events") + ", newest first",
 		append(actions, xwidget.NewIconButton(xwidget.Secondary, look.IconDownload, "Export", t.export))
 }
 
@@ -176,7 +177,7 @@ func (t *accessLog) export() {
 		}
 	}
 	t.s.desk.Dialog("Export the access log", xwidget.NewText(xwidget.Body, "The file will contain the "+
-		xwidget.CountOf(len(log), "event", "events")+" shown. It includes members’ names, so keep it private."),
+		plural.Count(len(log), "event", "events")+" shown. It includes members’ names, so keep it private."),
 		ui.Verb{Text: "Cancel", Kind: xwidget.Secondary}, ui.Verb{Text: "Save as CSV", Kind: xwidget.Secondary, Do: save("csv")},
 		ui.Verb{Text: "Save for Excel", Kind: xwidget.Primary, Do: save("xlsx")})
 }

@@ -170,7 +170,7 @@ func (t *approvals) showBar() {
 	if n == 0 {
 		t.record.Disable()
 	} else {
-		t.record.Text += " for " + xwidget.CountOf(n, "person", "people")
+		t.record.Text += " for " + plural.Count(n, "person", "people")
 		t.record.Enable()
 	}
 	t.tell.Hidden = n > 0 || t.justApproved() == nil

@@ -9,6 +9,7 @@ import (
 
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/safety"
@@ -46,7 +47,7 @@ func (s *screen) recordChecks(people []safety.Approval, done func()) {
 }
 
 func (s *screen) askChecks(people []safety.Approval, homes []safety.Home, done func()) {
-	who, hint, label := xwidget.CountOf(len(people), "person", "people"), "", safety.Checks.Label
+	who, hint, label := plural.Count(len(people), "person", "people"), "", safety.Checks.Label
 	var offered safety.Checks
 	for _, a := range people {
 		offered |= a.Needed

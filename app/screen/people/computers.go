@@ -9,6 +9,7 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/members"
@@ -93,7 +94,7 @@ func (s *screen) remove(r query.MemberRow, c query.ComputerRow) {
 			}
 			kept = rows
 			calendars.Hidden = false
-			n := xwidget.CountOf(len(rows), "room", "rooms")
+			n := plural.Count(len(rows), "room", "rooms")
 			if !s.desk.Me().Roles.Has(core.RoleRegistrar) {
 				over.Checked = false
 				calendars.Add(xwidget.NewText(xwidget.Body, "The computer you are removing manages bookings for "+n+

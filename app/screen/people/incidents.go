@@ -9,6 +9,7 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/forms"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/safety"
 )
@@ -61,7 +62,7 @@ func (t *incidents) subtitle() string {
 			open++
 		}
 	}
-	return xwidget.CountOf(open, "open incident", "open incidents") + " that you can read"
+	return plural.Count(open, "open incident", "open incidents") + " that you can read"
 }
 
 func (t *incidents) show(text string) fyne.CanvasObject {

@@ -9,6 +9,7 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/members"
@@ -52,14 +53,14 @@ func (v *invitations) subtitle(all []query.InvitationRow) string {
 	twice, gone, again := count[core.InvitationUsedTwice], count[core.InvitationWithdrawn], count[core.InvitationUsed]
 	switch unused := len(all) - twice - gone - again; {
 	case twice > 0:
-		return xwidget.CountOf(twice, "invitation was", "invitations were") + " used on 2 computers. Select which computer can join."
+		return plural.Count(twice, "invitation was", "invitations were") + " used on 2 computers. Select which computer can join."
 	case gone > 0:
-		return xwidget.CountOf(gone, "invitation was", "invitations were") + " used after being withdrawn. Check who tried to join."
+		return plural.Count(gone, "invitation was", "invitations were") + " used after being withdrawn. Check who tried to join."
 	case again > 0:
-		return xwidget.CountOf(again, "invitation was", "invitations were") + " tried again after being used. " +
+		return plural.Count(again, "invitation was", "invitations were") + " tried again after being used. " +
 			"Check who tried to join."
 	case unused > 0:
-		return xwidget.CountOf(unused, "invitation has", "invitations have") + " not been used"
+		return plural.Count(unused, "invitation has", "invitations have") + " not been used"
 	}
 	return "There are no unused invitations"
 }
@@ -208,7 +209,7 @@ func triedAgain(r query.InvitationRow) string {
 		return "This invitation has already been used. On " + last.At.String() + ", another computer tried to use it" + from +
 			". That computer was not allowed to join."
 	}
-	return "This invitation has already been used, and " + xwidget.FormatCount(len(r.Again)) + " other computers have since " +
+	return "This invitation has already been used, and " + plural.Number(len(r.Again)) + " other computers have since " +
 		"tried to use it. The last attempt was on " + last.At.String() + from + ". These computers were not allowed to join."
 }
 

@@ -8,6 +8,7 @@ import (
 
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/members/profile"
 	"settle.example/settle/marketplace/payment"
@@ -98,7 +99,7 @@ func (m *memberList) computersCell(r query.MemberRow) xwidget.Cell {
 	held := m.s.all.copies[r.Person.ID]
 	cell := xwidget.Cell{Text: held.Computers()}
 	if held.Invitations > 0 {
-		cell.Secondary = xwidget.CountOf(held.Invitations, "unused invitation", "unused invitations")
+		cell.Secondary = plural.Count(held.Invitations, "unused invitation", "unused invitations")
 	}
 	return cell
 }
@@ -116,7 +117,7 @@ func (m *memberList) computersText(r query.MemberRow) string {
 	})
 	switch {
 	case n > 0:
-		return xwidget.CountOf(n, "computer", "computers")
+		return plural.Count(n, "computer", "computers")
 	case invited:
 		return "Invited, not joined yet"
 	case hasLeft(r):

@@ -10,6 +10,7 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/amend"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
@@ -49,7 +50,7 @@ func newOrgs(s *screen) *orgs {
 			}
 			return xwidget.Cell{Text: stands, Secondary: "Replaced by " + successors}
 		}},
-		{Title: "People", Width: 84, Right: true, Text: func(r members.OrgRow) string { return xwidget.FormatCount(o.count[r.Code]) }},
+		{Title: "People", Width: 84, Right: true, Text: func(r members.OrgRow) string { return plural.Number(o.count[r.Code]) }},
 	}, xwidget.RowsOf(&o.rows))
 	o.grid.OnActivated = func(i int) {
 		if i >= 0 && i < len(o.rows) {

@@ -8,6 +8,7 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/safety"
@@ -65,7 +66,7 @@ func (s *screen) changePolicy() {
 }
 
 func policyEffect(p safety.Policy, unapproved int) (kind xwidget.BannerKind, title, message string) {
-	title = "With these rules, " + xwidget.CountOf(unapproved, "person is", "people are") + " not approved"
+	title = "With these rules, " + plural.Count(unapproved, "person is", "people are") + " not approved"
 	switch {
 	case unapproved == 0:
 		return xwidget.BannerInfo, "", "With these rules, all current hosts and volunteers are approved."

@@ -12,6 +12,7 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/assets"
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/internal/written"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/members"
@@ -291,7 +292,7 @@ func (s *screen) head() {
 	}
 	var actions []fyne.CanvasObject
 	if n := len(slices.DeleteFunc(slices.Clone(s.all.members), hasLeft)); n > 0 {
-		line = xwidget.CountOf(n, "member", "members") + " from " + xwidget.CountOf(len(s.homes()), "organisation", "organisations")
+		line = plural.Count(n, "member", "members") + " from " + plural.Count(len(s.homes()), "organisation", "organisations")
 	}
 	switch {
 	case isSafetyView(s.view):
@@ -301,7 +302,7 @@ func (s *screen) head() {
 	case s.view == viewNode:
 		line = "Shares changes between colleagues and sends emails"
 	case s.view == viewOrgs:
-		line = xwidget.CountOf(len(s.all.orgs.Recorded), "organisation", "organisations") + " in this system"
+		line = plural.Count(len(s.all.orgs.Recorded), "organisation", "organisations") + " in this system"
 		if s.coordinates() {
 			actions = append(actions, xwidget.NewButton(xwidget.Primary, "Add an employer", s.addEmployer))
 		}

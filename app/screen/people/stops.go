@@ -9,6 +9,7 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/safety"
@@ -74,7 +75,7 @@ func (s *screen) stopRow(stop *safety.Stop) fyne.CanvasObject {
 		}
 	}
 	if len(guests) > 0 {
-		words.Add(xwidget.NewText(xwidget.Body, xwidget.CountOf(len(guests), "guest is", "guests are")+
+		words.Add(xwidget.NewText(xwidget.Body, plural.Count(len(guests), "guest is", "guests are")+
 			" still staying, booked or matched with them."))
 	}
 	if !stop.MayResume {

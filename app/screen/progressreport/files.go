@@ -8,6 +8,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"settle.example/settle/app/look"
+	"settle.example/settle/app/savefile"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace/command"
@@ -20,7 +21,7 @@ func (s *screen) saveTemplate() {
 	year := s.desk.Now().Year()
 	file := ui.FileToSave{Title: "Save a template", Name: "workforce-figures.xlsx", What: "The template"}
 	file.Save(s.desk, func(ctx context.Context, path string) error {
-		return ui.WriteWhole(ctx, path, file.What, intake.FiguresTemplate(path, year))
+		return savefile.Write(ctx, path, file.What, intake.FiguresTemplate(path, year))
 	})
 }
 

@@ -8,6 +8,7 @@ import (
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/rooms"
@@ -79,7 +80,7 @@ func (s *screen) subtitle() string {
 		words = "Rent not set"
 	} else if s.stay.Whole() {
 		n := s.stay.Dates.Nights()
-		words += ", " + core.Rent(d.Week, n).String() + " for " + xwidget.CountOf(n, "night", "nights")
+		words += ", " + core.Rent(d.Week, n).String() + " for " + plural.Count(n, "night", "nights")
 	}
 	if site := s.workplace(); site != "" {
 		words += ". To " + s.desk.Reference().SiteName(site) + ": " + listing.Lower(rooms.CommuteTo(&d.Room, site).Label())

@@ -9,6 +9,7 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/rooms"
@@ -56,7 +57,7 @@ func included(v core.Included) string {
 			labels[i] = listing.Lower(labels[i])
 		}
 	}
-	return listing.And(labels)
+	return plural.And(labels)
 }
 
 // lodger says which rules apply to whoever lives there.

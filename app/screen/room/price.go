@@ -8,6 +8,7 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/rooms"
@@ -55,7 +56,7 @@ func (p *price) show(d rooms.RoomDetail, dates core.Range, now core.Instant, off
 		p.dates.Content = "Only the host, recruitment leads and coordinators can see when this room is available."
 	} else if dates.Valid() {
 		p.dates.Content = dates.String()
-		p.total.Content = core.Rent(d.Week, dates.Nights()).String() + " for " + xwidget.CountOf(dates.Nights(), "night", "nights")
+		p.total.Content = core.Rent(d.Week, dates.Nights()).String() + " for " + plural.Count(dates.Nights(), "night", "nights")
 		p.showFree(&d, dates, now)
 		if !offered {
 			p.free.Set(look.Neutral, "Not currently offered")

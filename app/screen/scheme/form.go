@@ -24,7 +24,6 @@ import (
 const (
 	topicOutOfHours = "out_of_hours"
 	topicMailbox    = "mailbox"
-	topicVisa       = arrivals.TopicVisa
 )
 
 const visaPromise = "Speaking up will not affect your visa or our sponsorship of it."
@@ -131,7 +130,7 @@ func (f *form) askWhoToCall() fyne.CanvasObject {
 	}
 	f.visa = xwidget.NewCheckBox("Tell guests: “"+visaPromise+"”", nil)
 	f.visa.Hint = "Only select this if your trust can promise it."
-	if f.stored.words.For(org, topicVisa, command.English) == nil {
+	if f.stored.words.For(org, arrivals.TopicVisa, command.English) == nil {
 		box.Add(f.visa)
 	}
 	return box
@@ -208,7 +207,7 @@ func (f *form) commands() (all []command.Command, ok bool) {
 		}
 	}
 	if f.visa.Checked {
-		all = append(all, f.packText(topicVisa, visaPromise))
+		all = append(all, f.packText(arrivals.TopicVisa, visaPromise))
 	}
 	terms, ok := f.chosenTerms()
 	if terms.Payer != core.PayerUnset {

@@ -7,6 +7,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"settle.example/settle/app/look"
+	"settle.example/settle/app/savefile"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace/core"
@@ -56,7 +57,7 @@ func (s *screen) problems() fyne.CanvasObject {
 	save := func() {
 		file := ui.FileToSave{Title: "Save the log", Name: "settle-log-" + core.DateOf(s.desk.Now()).String() + ".txt", What: "The log"}
 		file.Save(s.desk, func(ctx context.Context, path string) error {
-			return ui.WriteWhole(ctx, path, file.What, s.machine.WriteLog)
+			return savefile.Write(ctx, path, file.What, s.machine.WriteLog)
 		})
 	}
 	return xwidget.NewTitledCard("If something goes wrong", xwidget.VBox(look.Space16,

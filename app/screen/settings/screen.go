@@ -12,6 +12,7 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/assets"
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/computer"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/imports/export"
@@ -163,7 +164,7 @@ func setAside(rows []query.AuditRow) string {
 		{core.Unreadable, "waiting for a newer version of Settle"},
 	} {
 		if n := count[of.outcome]; n > 0 {
-			said = append(said, fmt.Sprintf("%s %s", xwidget.CountOf(n, "change is", "changes are"), of.words))
+			said = append(said, fmt.Sprintf("%s %s", plural.Count(n, "change is", "changes are"), of.words))
 		}
 	}
 	return "Not all changes have been applied. " + strings.Join(said, ". ") + "."

@@ -12,6 +12,7 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/computer"
 )
 
@@ -73,7 +74,7 @@ func (s *screen) list(all []Machine) fyne.CanvasObject {
 		rows = append(rows, s.row(m))
 	}
 	if more := len(all) - maxMachines; more > 0 {
-		rows = append(rows, xwidget.Pad(look.Space8, xwidget.NewText(xwidget.Muted, "And "+xwidget.FormatCount(more)+" more (not connected).")))
+		rows = append(rows, xwidget.Pad(look.Space8, xwidget.NewText(xwidget.Muted, "And "+plural.Number(more)+" more (not connected).")))
 	}
 	if cutOff := slices.DeleteFunc(slices.Clone(all), func(m Machine) bool { return !m.CutOff }); len(cutOff) > 0 {
 		warning := xwidget.NewBanner(xwidget.BannerWarning, computer.NeedUpgrading(len(cutOff)), computer.UntilUpgraded)
@@ -156,9 +157,9 @@ func (m Machine) words(now time.Time) (state, note string, tone look.Tone) {
 	case m.Linked && m.TakesNothing:
 		return "Not accepting changes", "its disk may be full", look.Warning
 	case m.Linked && m.Lacks > 0:
-		return "Receiving " + xwidget.CountOf(m.Lacks, "change", "changes"), rate(m.InRate), look.Info
+		return "Receiving " + plural.Count(m.Lacks, "change", "changes"), rate(m.InRate), look.Info
 	case m.Linked && m.Owes > 0:
-		return "Sending " + xwidget.CountOf(m.Owes, "change", "changes"), rate(m.Rate), look.Info
+		return "Sending " + plural.Count(m.Owes, "change", "changes"), rate(m.Rate), look.Info
 	case m.Linked && m.InStep:
 		return "Up to date", "connected now", look.Success
 	case m.Linked:

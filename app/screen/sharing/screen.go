@@ -13,6 +13,7 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/forms"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/computer"
 	"settle.example/settle/marketplace/core"
@@ -131,24 +132,24 @@ func (s State) waits() string {
 	case s.Alone && s.Waits >= 0 && len(s.Machines) == 0:
 		return "Everything is saved on this computer. Nobody else has joined yet, so there is nothing to share."
 	case s.Removed && s.Waits > 0:
-		return xwidget.CountOf(s.Waits, "change was", "changes were") + " not shared. Other computers no longer accept changes from this one. " +
+		return plural.Count(s.Waits, "change was", "changes were") + " not shared. Other computers no longer accept changes from this one. " +
 			"Your work is kept, and will be shared if you join again."
 	case s.Photos > 0:
 		return computer.OnlyHere(s.Waits, s.Photos) + ". Settle is waiting for another computer to confirm that it has a " +
 			"copy. You will not lose anything if you close Settle."
 	case s.Waits > 0 && s.Coming > 0:
-		return xwidget.CountOf(s.Waits, "change is", "changes are") + " waiting to be shared. Settle is receiving " +
-			xwidget.CountOf(s.Coming, "change", "changes") + " from other computers."
+		return plural.Count(s.Waits, "change is", "changes are") + " waiting to be shared. Settle is receiving " +
+			plural.Count(s.Coming, "change", "changes") + " from other computers."
 	case s.Waits == 1:
 		return "1 change will be shared when Settle connects to another computer. " +
 			"It is saved here and will not be lost if you close Settle."
 	case s.Waits > 0:
-		return xwidget.FormatCount(s.Waits) + " changes will be shared when Settle connects to another computer. " +
+		return plural.Number(s.Waits) + " changes will be shared when Settle connects to another computer. " +
 			"They are saved here and will not be lost if you close Settle."
 	case s.ForNode > 0:
 		return computer.PhotosOnTheirWay(s.ForNode) + ". Keep Settle open and connected, so that other people can see every photo."
 	case s.Coming > 0:
-		return "Settle is receiving " + xwidget.CountOf(s.Coming, "change", "changes") + " from other computers."
+		return "Settle is receiving " + plural.Count(s.Coming, "change", "changes") + " from other computers."
 	}
 	return "All your changes have been shared with another computer."
 }

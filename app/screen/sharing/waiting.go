@@ -11,6 +11,7 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/privacy/visibility"
@@ -89,7 +90,7 @@ func (s *screen) showSetAside(rows []query.AuditRow) {
 		if len(of) == 0 {
 			continue
 		}
-		s.setAside.Add(xwidget.NewText(xwidget.Body, g.title+": "+xwidget.CountOf(len(of), "change", "changes")+". "+g.meaning))
+		s.setAside.Add(xwidget.NewText(xwidget.Body, g.title+": "+plural.Count(len(of), "change", "changes")+". "+g.meaning))
 		s.setAside.Add(xwidget.Row(0, xwidget.NewLink("View "+them(len(of)), func() { s.sheet(g.title, of) })))
 	}
 	s.setAside.Refresh()
@@ -114,7 +115,7 @@ func (s *screen) sheet(title string, rows []query.AuditRow) {
 			xwidget.NewText(xwidget.Body, "This change relates to "+aboutKind(r.Kind)+". "+why(r.Verdict)+"."))))
 	}
 	if more := len(rows) - maxSetAside; more > 0 {
-		lines = append(lines, xwidget.NewText(xwidget.Muted, "And "+xwidget.FormatCount(more)+" more."))
+		lines = append(lines, xwidget.NewText(xwidget.Muted, "And "+plural.Number(more)+" more."))
 	}
 	s.desk.Sheet(title, xwidget.NewScroll(xwidget.Ruled(lines...)))
 }

@@ -12,8 +12,10 @@ import (
 	"fyne.io/fyne/v2"
 
 	"settle.example/settle/app/look"
+	"settle.example/settle/app/savefile"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
@@ -192,7 +194,7 @@ func (s *screen) show() {
 		s.draft, s.notes = slices.Clone(s.saved.Template), nil
 		s.show()
 	})
-	s.notice(xwidget.NewTitledCard(xwidget.CountOf(len(changes), "change", "changes")+" not saved yet",
+	s.notice(xwidget.NewTitledCard(plural.Count(len(changes), "change", "changes")+" not saved yet",
 		xwidget.MainAside(320, 260, look.PageGap, xwidget.NewText(xwidget.Body, strings.Join(append(changes, s.notes...), "\n")), s.fromField),
 		discard, xwidget.NewButton(xwidget.Primary, "Save steps", s.save)))
 }
@@ -230,7 +232,7 @@ func (s *screen) export() {
 	steps := s.draft
 	file := ui.FileToSave{Title: "Export the steps", Name: "steps-" + cmp.Or(s.saved.Org, "system") + ".xlsx", What: "The list of steps"}
 	file.Save(s.desk, func(ctx context.Context, path string) error {
-		return ui.WriteWhole(ctx, path, file.What, intake.StepsAs(path, steps))
+		return savefile.Write(ctx, path, file.What, intake.StepsAs(path, steps))
 	})
 }
 

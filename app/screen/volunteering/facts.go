@@ -73,7 +73,7 @@ func (s *screen) flight(g group) []parts.Fact {
 	for _, person := range g {
 		seats, p.Terminal = seats+max(person.Party, 1), cmp.Or(p.Terminal, person.Terminal)
 	}
-	passengers := xwidget.CountOf(seats, "passenger", "passengers")
+	passengers := plural.Count(seats, "passenger", "passengers")
 	if seats > len(g) { // the number of children is not recorded
 		passengers = "At least " + passengers
 	}

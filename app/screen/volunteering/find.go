@@ -11,6 +11,7 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/volunteers"
@@ -225,9 +226,9 @@ func (f *finder) title() (title, line string) {
 	switch n := len(f.rows); {
 	case !f.loaded:
 	case n >= maxRows:
-		line = "Showing the first " + xwidget.FormatCount(n) + " offers. Select a type of help or a date to narrow the list."
+		line = "Showing the first " + plural.Number(n) + " offers. Select a type of help or a date to narrow the list."
 	case n > 0:
-		line = xwidget.CountOf(n, "offer found", "offers found")
+		line = plural.Count(n, "offer found", "offers found")
 	default:
 		line = "No offers found"
 	}

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"slices"
 
-	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
@@ -47,7 +46,7 @@ func (g group) names() string {
 	for _, p := range g {
 		names = append(names, p.Guest)
 	}
-	return listing.And(names)
+	return plural.And(names)
 }
 
 // leads names who a volunteer can ask about these people. Leads do not need to be told.
@@ -58,7 +57,7 @@ func (g group) leads() string {
 			names = append(names, p.Lead)
 		}
 	}
-	return listing.And(names)
+	return plural.And(names)
 }
 
 func (g group) title() string {

@@ -12,6 +12,7 @@ import (
 	"settle.example/settle/app/ui/parts"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
@@ -94,7 +95,7 @@ func (s *screen) banners() (all []fyne.CanvasObject) {
 	}
 	if n := s.got.forOthers; n > 0 {
 		all = append(all, xwidget.NewBanner(xwidget.BannerInfo, "",
-			"You can answer "+xwidget.CountOf(n, "request", "requests")+" on behalf of volunteers who do not use Settle.",
+			"You can answer "+plural.Count(n, "request", "requests")+" on behalf of volunteers who do not use Settle.",
 			xwidget.NewButton(xwidget.Secondary, "View requests", func() {
 				s.desk.Go(ui.VolunteerRequests().Set("status", "answer"))
 			})))
@@ -249,10 +250,10 @@ func (s *screen) volunteerSubtitle() string {
 	}
 	line := "No requests to answer"
 	if requests > 0 {
-		line = xwidget.CountOf(requests, "request", "requests") + " to answer"
+		line = plural.Count(requests, "request", "requests") + " to answer"
 	}
 	if len(people) > 0 {
-		line += " · Helping " + xwidget.CountOf(len(people), "person", "people")
+		line += " · Helping " + plural.Count(len(people), "person", "people")
 	}
 	return line
 }

@@ -9,6 +9,7 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/volunteers"
@@ -25,11 +26,11 @@ func (s *screen) profileFolds(w *match.Workload) []fyne.CanvasObject {
 	}
 	limit := "There is no overall limit. Each offer has its own limit."
 	if w.Limit > 0 {
-		limit = "Up to " + xwidget.CountOf(w.Limit, "person", "people") + " at a time, across all offers."
+		limit = "Up to " + plural.Count(w.Limit, "person", "people") + " at a time, across all offers."
 	}
 	if w.AskedEnough {
 		limit += " Settle has paused automatic requests for now, because there have been " +
-			xwidget.CountOf(w.Asked, "request", "requests") + " in the last 14 days."
+			plural.Count(w.Asked, "request", "requests") + " in the last 14 days."
 	}
 	return []fyne.CanvasObject{
 		fold("Days away", "Add days away", s.addDaysAway, s.daysAway(w)...),

@@ -4,8 +4,8 @@ import (
 	"errors"
 	"os"
 
+	"settle.example/settle/app/demo"
 	"settle.example/settle/app/settlectl/cli"
-	"settle.example/settle/app/setup"
 	"settle.example/settle/assets"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/sqlite"
@@ -28,7 +28,7 @@ func (c *DemoCmd) Run(e *cli.Env) error {
 		}
 		made = true
 	}
-	if err := setup.Demo(e.Ctx, dir, ref, e.Time(), nil); err != nil {
+	if err := demo.Build(e.Ctx, dir, ref, e.Time(), nil); err != nil {
 		if made {
 			err = errors.Join(err, os.RemoveAll(dir))
 		}

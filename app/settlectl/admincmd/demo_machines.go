@@ -5,6 +5,7 @@ import (
 	"errors"
 	"time"
 
+	"settle.example/settle/app/demo"
 	"settle.example/settle/app/replication"
 	"settle.example/settle/app/settlectl/cli"
 	"settle.example/settle/app/setup"
@@ -52,7 +53,7 @@ func shareDemoBooking(e *cli.Env, first *sqlite.Store, me command.Me, dir string
 		}
 	}()
 	for _, role := range []core.Roles{core.RoleHost, core.RoleLead} {
-		m, err := openMachine(e, setup.DemoFolder(dir, role))
+		m, err := openMachine(e, demo.Folder(dir, role))
 		if err != nil {
 			return out, err
 		}

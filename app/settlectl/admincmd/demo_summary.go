@@ -7,8 +7,8 @@ import (
 	"runtime"
 	"strings"
 
+	"settle.example/settle/app/demo"
 	"settle.example/settle/app/settlectl/cli"
-	"settle.example/settle/app/setup"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
@@ -118,7 +118,7 @@ func (came shared) print(p *cli.Paper, b *bookings.BookingDetail) {
 
 // printNextSteps only names programs that are here, as they must be typed.
 func printNextSteps(p *cli.Paper, dir string) {
-	asLead := "--data " + shellWord(setup.DemoFolder(dir, core.RoleLead))
+	asLead := "--data " + shellWord(demo.Folder(dir, core.RoleLead))
 	p.Printf("\nTry it as a recruitment lead:\n\n")
 	for _, command := range []string{"today", "bookings", "owed"} {
 		p.Printf("  %s %s %s\n", shellWord(os.Args[0]), asLead, command)

@@ -52,7 +52,7 @@ func FindAnyone(e *Env, s *sqlite.Store, typed string) (id core.ID, isMember boo
 		id, err = onlyPersonCalled(e, s, members, typed)
 	} else {
 		id, err = PickAny(s, "a person", typed, e.Person, func(s *sqlite.Store, typed string) (core.ID, error) {
-			id, err := FindArrivalOrColleague(e, s, typed)
+			id, err := e.ArrivalOrColleague(s, typed)
 			if core.CodeOf(err) == core.NotAllowed { // a host or volunteer can still ask for their own data
 				err = core.ErrNotFound
 			}
@@ -102,7 +102,7 @@ func onlyPersonCalled(e *Env, s *sqlite.Store, members []query.MemberRow, typed 
 		len(found), OneLine(Clip(typed)), strings.Join(choices, ", "))
 }
 
-func FindColleague(e *Env, s *sqlite.Store, typed string) (*match.Colleague, error) {
+func (e *Env) Colleague(s *sqlite.Store, typed string) (*match.Colleague, error) {
 	all, err := match.Read(e.Ctx, s, match.Colleagues, "")
 	id, err := Pick("a colleague", typed, func(offset int) ([]core.ID, error) {
 		return IDs(all[min(offset, len(all)):], err, func(c match.Colleague) core.ID { return c.Colleague })
@@ -114,10 +114,11 @@ func FindColleague(e *Env, s *sqlite.Store, typed string) (*match.Colleague, err
 		"Run settlectl colleague list to check the ID.")))
 }
 
-func FindArrivalOrColleague(e *Env, s *sqlite.Store, typed string) (core.ID, error) {
+// ArrivalOrColleague is [Env.Arrival], but also finds a colleague who already lives here.
+func (e *Env) ArrivalOrColleague(s *sqlite.Store, typed string) (core.ID, error) {
 	id, err := e.Arrival(s, typed)
 	if core.CodeOf(err) == core.NotFound {
-		if c, missing := FindColleague(e, s, typed); missing == nil {
+		if c, missing := e.Colleague(s, typed); missing == nil {
 			return c.Colleague, nil
 		}
 	}

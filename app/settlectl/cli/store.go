@@ -4,6 +4,7 @@ import (
 	"errors"
 
 	"settle.example/settle/app/backup"
+	"settle.example/settle/app/demo"
 	"settle.example/settle/app/replication"
 	"settle.example/settle/app/setup"
 	"settle.example/settle/assets"
@@ -40,9 +41,9 @@ func (e *Env) WithStore(f func(s *sqlite.Store, me command.Me) error) error {
 
 // shareDemo lets the roles of the demo see each other's changes, as they do in the window.
 func (e *Env) shareDemo(me command.Me) {
-	isDemo, err := setup.IsDemo(e.Ctx, e.Store, me)
+	isDemo, err := demo.Made(e.Ctx, e.Store, me)
 	if isDemo {
-		err = setup.ShareDemo(e.Ctx, e.Store, setup.Options(e.Now, ""))
+		err = demo.Share(e.Ctx, e.Store, setup.Options(e.Now, ""))
 	}
 	if err != nil {
 		e.Say("The demo’s other roles may have different data. %s", core.Sentence(err))

@@ -82,7 +82,7 @@ func (c *colleagueAddCmd) Run(e *cli.Env) error {
 // Run changes what is given.
 func (c *colleagueChangeCmd) Run(e *cli.Env) error {
 	return e.WithStore(func(s *sqlite.Store, _ command.Me) error {
-		was, err := cli.FindColleague(e, s, c.Colleague)
+		was, err := e.Colleague(s, c.Colleague)
 		if err != nil {
 			return err
 		}
@@ -114,7 +114,7 @@ func (f *colleagueFlags) save(e *cli.Env, s *sqlite.Store, record arrivals.Recor
 	if err != nil {
 		return err
 	}
-	saved, err := cli.FindColleague(e, s, receipt.Subjects[0].String())
+	saved, err := e.Colleague(s, receipt.Subjects[0].String())
 	if err != nil {
 		return err
 	}
@@ -124,7 +124,7 @@ func (f *colleagueFlags) save(e *cli.Env, s *sqlite.Store, record arrivals.Recor
 // Run removes one.
 func (c *colleagueRemoveCmd) Run(e *cli.Env) error {
 	return e.WithStore(func(s *sqlite.Store, _ command.Me) error {
-		was, err := cli.FindColleague(e, s, c.Colleague)
+		was, err := e.Colleague(s, c.Colleague)
 		if err == nil {
 			_, err = e.Do(s, match.RemoveColleague{Colleague: was.Colleague})
 		}

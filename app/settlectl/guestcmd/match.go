@@ -55,8 +55,7 @@ func candidateRow(c match.Candidate, wish string) candidateOut {
 
 // Run lists them, the best first.
 func (c *VolunteersCmd) Run(e *cli.Env) error {
-	guest := func(s *sqlite.Store, typed string) (core.ID, error) { return cli.FindArrivalOrColleague(e, s, typed) }
-	return e.WithID(guest, c.Arrival, func(s *sqlite.Store, id core.ID) error {
+	return e.WithID(e.ArrivalOrColleague, c.Arrival, func(s *sqlite.Store, id core.ID) error {
 		ranking, err := match.Read(e.Ctx, s, match.Rank, match.Need{Arrival: id, Kind: c.Kind, At: instantOrZero(c.At)})
 		if err != nil {
 			return err
@@ -156,15 +155,14 @@ func (c *MatchCmd) Run(e *cli.Env) error {
 func (c *MatchCmd) choice(e *cli.Env, s *sqlite.Store) (choice match.Choice, err error) {
 	choice = match.Choice{Kind: c.Kind, At: instantOrZero(c.At), From: c.From, To: c.To, Org: string(c.Org)}
 	if !slices.Contains(c.Arrivals, "all") {
-		guest := func(s *sqlite.Store, typed string) (core.ID, error) { return cli.FindArrivalOrColleague(e, s, typed) }
-		if choice.Arrivals, err = cli.ResolveEach(s, c.Arrivals, guest); err != nil {
+		if choice.Arrivals, err = cli.ResolveEach(s, c.Arrivals, e.ArrivalOrColleague); err != nil {
 			return choice, err
 		}
 	}
 	choice.Order = map[core.ID][]core.ID{}
 	for _, typed := range c.Pin {
 		who, which, _ := strings.Cut(typed, "=")
-		id, err := cli.FindArrivalOrColleague(e, s, who)
+		id, err := e.ArrivalOrColleague(s, who)
 		if err == nil {
 			choice.Order[id], err = cli.ResolveEach(s, []string{which}, e.Offer)
 		}
@@ -246,8 +244,7 @@ func (c *SearchesCmd) read(e *cli.Env, s *sqlite.Store, people []core.ID) ([]mat
 func (c *SearchesCmd) stop(e *cli.Env, s *sqlite.Store) (err error) {
 	var people []core.ID
 	if !slices.Contains(c.Stop, "all") {
-		guest := func(s *sqlite.Store, typed string) (core.ID, error) { return cli.FindArrivalOrColleague(e, s, typed) }
-		if people, err = cli.ResolveEach(s, c.Stop, guest); err != nil || people == nil {
+		if people, err = cli.ResolveEach(s, c.Stop, e.ArrivalOrColleague); err != nil || people == nil {
 			return err
 		}
 	}

@@ -5,6 +5,7 @@ import (
 	"io"
 
 	"settle.example/settle/app/settlectl/cli"
+	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/pack"
 	"settle.example/settle/marketplace/privacy/accesslog"
@@ -48,7 +49,7 @@ func (c *PackCmd) Run(e *cli.Env) error {
 		for i, address := range c.Address {
 			p.Addresses[without[i].Booking] = cli.OneLine(address)
 		}
-		if p.Phone, err = s.Setting(e.Ctx, pack.SettingPhone); err != nil {
+		if p.Phone, err = s.Setting(e.Ctx, command.SettingLeadPhone); err != nil {
 			return err
 		}
 		e.Warn(pack.PhoneWarning(p.Phone))

@@ -81,7 +81,7 @@ func (c *PacksCmd) Run(e *cli.Env) error {
 			return err
 		}
 		choices := pack.Choices{Language: cli.Only(language), Large: c.Large}
-		if choices.Phone, err = s.Setting(e.Ctx, pack.SettingPhone); err != nil {
+		if choices.Phone, err = s.Setting(e.Ctx, command.SettingLeadPhone); err != nil {
 			return err
 		}
 		e.Warn(pack.PhoneWarning(choices.Phone))

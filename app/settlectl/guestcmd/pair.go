@@ -90,7 +90,7 @@ func (c *PairingsCmd) Run(e *cli.Env) error {
 		}
 		if c.Arrival != "" {
 			var err error
-			if f.Arrival, err = cli.FindArrivalOrColleague(e, s, c.Arrival); err != nil {
+			if f.Arrival, err = e.ArrivalOrColleague(s, c.Arrival); err != nil {
 				return err
 			}
 		}

@@ -42,7 +42,7 @@ func (c *pairAskCmd) Run(e *cli.Env) error {
 			"To ask for a different time, use --offer with --at")}
 	}
 	return e.WithStore(func(s *sqlite.Store, _ command.Me) error {
-		arrival, err := cli.FindArrivalOrColleague(e, s, cmp.Or(c.Who, c.Arrival))
+		arrival, err := e.ArrivalOrColleague(s, cmp.Or(c.Who, c.Arrival))
 		switch {
 		case err != nil:
 			return err

@@ -8,6 +8,7 @@ import (
 	"settle.example/settle/app/settlectl/cli"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/imports/intake"
+	"settle.example/settle/marketplace/imports/spreadsheet"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -20,7 +21,7 @@ func (c *importFlags) table(e *cli.Env, columns []intake.Column) (*intake.Table,
 	if cli.AtTerminal() {
 		e.Say("Paste the text. To finish, press Ctrl+D on a new line. On Windows, press Ctrl+Z and then Enter.")
 	}
-	data, err := e.ReadInput(io.LimitReader(os.Stdin, intake.MaxBytes+1))
+	data, err := e.ReadInput(io.LimitReader(os.Stdin, spreadsheet.MaxBytes+1))
 	if err != nil {
 		return nil, err
 	}

@@ -5,6 +5,7 @@ import (
 	"io"
 
 	"settle.example/settle/app/settlectl/cli"
+	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/pack"
 	"settle.example/settle/marketplace/privacy/accesslog"
@@ -25,7 +26,7 @@ func (c *bookOfferCmd) Run(e *cli.Env) error {
 		return cli.UsageError{Err: errors.New("the file name for --out must end in .html")}
 	}
 	return e.WithID(e.Booking, c.Booking, func(s *sqlite.Store, id core.ID) error {
-		phone, err := s.Setting(e.Ctx, pack.SettingPhone)
+		phone, err := s.Setting(e.Ctx, command.SettingLeadPhone)
 		if err != nil {
 			return err
 		}

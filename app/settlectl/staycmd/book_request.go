@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"settle.example/settle/app/settlectl/cli"
+	"settle.example/settle/internal/email"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/bookings/phonecall"
 	"settle.example/settle/marketplace/command"
@@ -162,7 +163,7 @@ func mailto(e *cli.Env, s *sqlite.Store, me command.Me, booking core.ID) (string
 	letter.Pays = strings.Join(pay.ForReader(true), " ")
 	notices, noticesErr := s.Notices(e.Ctx, booking)
 	link, text := notice.MailToHost(notices, letter, core.InstantOf(e.Time()))
-	if notice.NeedsPasting(link) {
+	if email.NeedsPasting(link) {
 		e.Say("The email to the host is too long for a link, so paste this text into it:\n\n%s\n", text)
 	}
 	return link, cmp.Or(err, noticesErr)

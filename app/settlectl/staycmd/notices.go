@@ -6,6 +6,7 @@ import (
 
 	"settle.example/settle/app/savefile"
 	"settle.example/settle/app/settlectl/cli"
+	"settle.example/settle/internal/email"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
@@ -177,7 +178,7 @@ func showNotices(e *cli.Env, all []notice.Notice) error {
 			if all[0].ID == all[len(all)-1].ID && n.Email != "" && !n.Contact.MailOff { // too long for a list
 				link, text := n.Mailto(now)
 				p.Printf("    Send an email: %s\n", link)
-				if notice.NeedsPasting(link) {
+				if email.NeedsPasting(link) {
 					p.Printf("    The text is too long for the link, so paste it into the email:\n\n%s\n\n", text)
 				}
 			}

@@ -70,7 +70,7 @@ type owedHostOut struct {
 
 // Run prints it, and saves it if asked.
 func (c *OwedCmd) Run(e *cli.Env) error {
-	debug.SetGCPercent(200) // years of lists make too large a heap for collectLessOften
+	debug.SetGCPercent(200) // years of lists make too large a heap for cli.CollectLessOften
 	if err := c.checkFlags(); err != nil {
 		return cli.UsageError{Err: err}
 	}

@@ -113,8 +113,7 @@ func (c *ToldCmd) Run(e *cli.Env) error {
 
 // tellOfOuting ends the tasks to tell some guests about an outing.
 func (c *ToldCmd) tellOfOuting(e *cli.Env, s *sqlite.Store) error {
-	guest := func(s *sqlite.Store, typed string) (core.ID, error) { return cli.FindArrivalOrColleague(e, s, typed) }
-	guests, err := cli.ResolveEach(s, c.Guests, guest)
+	guests, err := cli.ResolveEach(s, c.Guests, e.ArrivalOrColleague)
 	if err != nil {
 		return err
 	}

@@ -105,7 +105,7 @@ func (f *request) showCost() {
 	from, to, err := f.dates.Value()
 	f.total.Content = "Select the dates to see how long the host has to answer. " + notHeld
 	if now := core.InstantOf(f.s.desk.Now()); err == nil && !from.IsZero() {
-		deadline := command.RequestDeadline(now, max(ui.DateOf(from), now.Date()))
+		deadline := command.AnswerBy(now, max(ui.DateOf(from), now.Date()))
 		f.total.Content = "The host has until " + deadline.String() + " to answer. " + notHeld
 	}
 	if f.s.isOwnRoom() {

@@ -109,7 +109,7 @@ func (f *appealForm) save(name string, write func(io.Writer) error) {
 		Advice: "When offers arrive, save the emails and drag them onto the Requests page.",
 	}
 	file.Save(f.desk, func(ctx context.Context, path string) error {
-		return ui.WriteWhole(ctx, path, file.What, write)
+		return savefile.Write(ctx, path, file.What, write)
 	})
 }
 
@@ -118,7 +118,7 @@ func (f *appealForm) email(name string, write func(io.Writer) error) {
 		if err := savefile.NewFolder(folder); err != nil {
 			return err
 		}
-		return ui.WriteWhole(ctx, filepath.Join(folder, name), "The appeal", write)
+		return savefile.Write(ctx, filepath.Join(folder, name), "The appeal", write)
 	}, func(saved ui.Outbox) {
 		ui.Saved(f.desk, "Check the draft and send it to your staff.", saved.Folder)
 	})

@@ -86,7 +86,7 @@ func (a SaveList) saveWardSheets(rows ListReader) {
 			}
 			for _, sheet := range sheets {
 				write := func(w io.Writer) error { return sheet.Write(w, me, now) }
-				if err := ui.WriteWhole(ctx, filepath.Join(folder, sheet.FileName), "The sheet", write); err != nil {
+				if err := savefile.Write(ctx, filepath.Join(folder, sheet.FileName), "The sheet", write); err != nil {
 					return err
 				}
 			}

@@ -6,6 +6,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"settle.example/settle/app/look"
+	"settle.example/settle/app/savefile"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace/command"
@@ -66,6 +67,6 @@ func saveSupportPage(desk ui.Desk, page *pack.SupportPage) {
 		file.Advice += " When requests arrive, save the emails and drag them onto the Requests page."
 	}
 	file.Save(desk, func(ctx context.Context, path string) error {
-		return ui.WriteWhole(ctx, path, file.What, page.WriteHTML)
+		return savefile.Write(ctx, path, file.What, page.WriteHTML)
 	})
 }

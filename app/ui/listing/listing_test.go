@@ -18,6 +18,7 @@ import (
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/assets"
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/guests"
@@ -81,7 +82,7 @@ func TestHousehold(t *testing.T) {
 }
 
 func TestWords(t *testing.T) {
-	if got := listing.And([]string{"a", "b", "c"}); got != "a, b and c" {
+	if got := plural.And([]string{"a", "b", "c"}); got != "a, b and c" {
 		t.Error(got)
 	}
 	for label, want := range map[string]string{"Own bathroom": "own bathroom", "Wi-Fi": "Wi-Fi", "TV": "TV", "": ""} {

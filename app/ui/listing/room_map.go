@@ -9,7 +9,8 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/assets"
-	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/internal/measure"
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/core"
 )
 
@@ -71,7 +72,7 @@ func (m *RoomMap) Show(centre assets.Place, rooms []MapRoom) {
 	}
 	for i, p := range pins {
 		if p.Count > 1 {
-			pins[i].Label += " and " + xwidget.FormatCount(p.Count-1) + " more"
+			pins[i].Label += " and " + plural.Number(p.Count-1) + " more"
 		}
 	}
 	var towns []xwidget.MapPoint
@@ -94,7 +95,7 @@ func (m *RoomMap) Select(room int) {
 
 // offset treats the ground as flat, which is close enough within a county.
 func offset(centre assets.Place, lat, lon float64, label string) xwidget.MapPoint {
-	const kmADegree = bookings.EarthRadiusKM * math.Pi / 180
+	const kmADegree = measure.EarthRadiusKM * math.Pi / 180
 	east := (lon - centre.Lon) * kmADegree * math.Cos((lat+centre.Lat)/2*math.Pi/180)
 	return xwidget.MapPoint{East: east, North: (lat - centre.Lat) * kmADegree, Label: label}
 }

@@ -5,7 +5,6 @@ import (
 	"strings"
 
 	"settle.example/settle/app/look"
-	"settle.example/settle/app/xwidget"
 	"settle.example/settle/assets"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/bookings"
@@ -27,9 +26,9 @@ func PriceNote(week, average core.Pence) (string, look.Tone) {
 	case pounds == 0:
 		return "about the area average", look.Neutral
 	case under > 0:
-		return fmt.Sprintf("£%s below the area average", xwidget.FormatCount(int(pounds))), look.Success
+		return fmt.Sprintf("£%s below the area average", plural.Number(int(pounds))), look.Success
 	}
-	return fmt.Sprintf("£%s above the area average", xwidget.FormatCount(int(pounds))), look.Danger
+	return fmt.Sprintf("£%s above the area average", plural.Number(int(pounds))), look.Danger
 }
 
 // Whereabouts gives a found room's journey to work. If nobody has checked that, it adds the distance.
@@ -48,10 +47,10 @@ func Whereabouts(h *bookings.RoomHit) string {
 func Household(h core.Household, ref *assets.Reference) string {
 	var who []string
 	if h.Adults > 0 {
-		who = append(who, xwidget.CountOf(h.Adults, "adult", "adults"))
+		who = append(who, plural.Count(h.Adults, "adult", "adults"))
 	}
 	if h.Children > 0 {
-		who = append(who, xwidget.CountOf(h.Children, "child", "children"))
+		who = append(who, plural.Count(h.Children, "child", "children"))
 	}
 	s := strings.Join(who, " and ")
 	var spoken []string
@@ -64,20 +63,20 @@ func Household(h core.Household, ref *assets.Reference) string {
 	case len(spoken) == 0:
 		return s
 	case s == "":
-		return "Speaks " + And(spoken)
+		return "Speaks " + plural.And(spoken)
 	case h.Adults+h.Children == 1:
-		return s + ", who speaks " + And(spoken)
+		return s + ", who speaks " + plural.And(spoken)
 	}
-	return s + ", who speak " + And(spoken)
+	return s + ", who speak " + plural.And(spoken)
 }
 
 // Terms says for how many nights, with how much notice and at what distance from other guests the host lets the room.
 func Terms(f core.RoomFacts) []string {
 	var all []string
-	nights := func(n int) string { return xwidget.CountOf(n, "night", "nights") }
+	nights := func(n int) string { return plural.Count(n, "night", "nights") }
 	switch {
 	case f.MinNights > 1 && f.MaxNights > 0:
-		all = append(all, "Stays of "+xwidget.FormatCount(f.MinNights)+" to "+nights(f.MaxNights))
+		all = append(all, "Stays of "+plural.Number(f.MinNights)+" to "+nights(f.MaxNights))
 	case f.MinNights > 1:
 		all = append(all, "Minimum stay of "+nights(f.MinNights))
 	case f.MaxNights > 0:
@@ -86,19 +85,16 @@ func Terms(f core.RoomFacts) []string {
 		all = append(all, "No minimum or maximum stay")
 	}
 	if f.NoticeDays > 0 {
-		all = append(all, "Must be requested at least "+xwidget.CountOf(f.NoticeDays, "day", "days")+" in advance")
+		all = append(all, "Must be requested at least "+plural.Count(f.NoticeDays, "day", "days")+" in advance")
 	}
 	if f.GapDays > 0 {
-		all = append(all, "The host needs "+xwidget.CountOf(f.GapDays, "day", "days")+" between guests")
+		all = append(all, "The host needs "+plural.Count(f.GapDays, "day", "days")+" between guests")
 	}
 	if f.Guests > 1 {
-		all = append(all, "Up to "+xwidget.CountOf(f.Guests, "guest", "guests"))
+		all = append(all, "Up to "+plural.Count(f.Guests, "guest", "guests"))
 	}
 	return all
 }
-
-// And joins words as people do: "Wi-Fi, desk and parking".
-func And(words []string) string { return plural.And(words) }
 
 // Lower returns a label inside a sentence: "Own bathroom" as "own bathroom". Names such as "Wi-Fi" and "TV" keep theirs.
 func Lower(label string) string {
@@ -110,7 +106,7 @@ func Lower(label string) string {
 
 // Dates returns a stay's dates with its length: "7 December 2026 to 4 January 2027, 28 nights".
 func Dates(r core.Range) string {
-	return r.String() + ", " + xwidget.CountOf(r.Nights(), "night", "nights")
+	return r.String() + ", " + plural.Count(r.Nights(), "night", "nights")
 }
 
 // CapNote explains a room's cap. source is the policy's, and applies to an average without a base rate.

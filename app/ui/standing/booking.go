@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"settle.example/settle/app/look"
-	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/core"
@@ -100,7 +100,7 @@ func BookingTag(b bookings.BookingRow) (look.Tone, string) {
 func GuestName(b bookings.BookingRow) string {
 	name := cmp.Or(b.Guest, "A colleague")
 	if b.People > 1 {
-		name += " and " + xwidget.CountOf(b.People-1, "other", "others")
+		name += " and " + plural.Count(b.People-1, "other", "others")
 	}
 	return name
 }

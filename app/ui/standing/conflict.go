@@ -12,6 +12,7 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
@@ -69,7 +70,7 @@ func (c Conflict) Got() string {
 			free = false
 		case b.State == core.StateAccepted || b.State == core.StateConfirmed || b.State == core.StateArrived:
 			who := cmp.Or(b.Who, "another guest")
-			return fmt.Sprintf("The room is reserved for %s from %s (%s).", who, b.Range, xwidget.CountOf(b.Range.Nights(), "night", "nights"))
+			return fmt.Sprintf("The room is reserved for %s from %s (%s).", who, b.Range, plural.Count(b.Range.Nights(), "night", "nights"))
 		}
 	}
 	if free && c.Room.StateNow == core.RoomLive {
@@ -82,7 +83,7 @@ func (c Conflict) Got() string {
 func (c Conflict) Todo(guest bool) string {
 	who := c.Booking.Guest
 	if len(c.Booking.Names) > 0 {
-		who = listing.And(c.Booking.GuestNames())
+		who = plural.And(c.Booking.GuestNames())
 	}
 	if who == "" {
 		who = "the guest"

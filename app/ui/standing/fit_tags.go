@@ -5,6 +5,7 @@ import (
 
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/rooms"
 )
@@ -61,11 +62,11 @@ func HitTags(h *bookings.RoomHit) (tags []xwidget.ItemTag) {
 	const serious = rooms.Untold | rooms.Traceable | rooms.Reported | rooms.LevelNeverSuggest
 	tags = append(tags, FitTags(h.Findings&serious)...)
 	if h.Findings.Has(rooms.TooSoon) {
-		warn("Asks for " + xwidget.CountOf(h.NoticeDays, "day’s", "days’") + " notice: phone first")
+		warn("Asks for " + plural.Count(h.NoticeDays, "day’s", "days’") + " notice: phone first")
 	}
 	tags = append(tags, FitTags(h.Findings&^(serious|rooms.TooSoon|rooms.Noted|rooms.UncheckedJourney))...)
 	if h.Asked > 0 {
-		warn(xwidget.CountOf(h.Asked, "request waiting", "requests waiting"))
+		warn(plural.Count(h.Asked, "request waiting", "requests waiting"))
 	}
 	return tags
 }

@@ -7,6 +7,7 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/email"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/notice"
@@ -104,7 +105,7 @@ func openEmail(desk ui.Desk, link, text string) (opened bool) {
 		desk.Fail(core.Errorf(core.Unavailable, "Your email program could not be opened. Copy the text instead."))
 		return false
 	}
-	if notice.NeedsPasting(link) {
+	if email.NeedsPasting(link) {
 		copyText(desk, text, "The text is too long for a link, so it has been copied. Paste it into the email.")
 	}
 	return true

@@ -108,10 +108,17 @@ func TestNoWordHasTwoColours(t *testing.T) {
 	for _, s := range statuses {
 		see(s.word, s.tone.String(), "the table")
 	}
-	inTable, screens := len(tones), os.DirFS("..")
-	paths, _ := fs.Glob(screens, "*/*.go") // the pattern is valid
+	inTable, app := len(tones), os.DirFS("../..")
+	var paths []string
+	for _, pattern := range []string{"screen/*/*.go", "ui/*/*.go"} {
+		found, _ := fs.Glob(app, pattern) // the pattern is valid
+		if len(found) == 0 {
+			t.Fatalf("no file matches %s", pattern)
+		}
+		paths = append(paths, found...)
+	}
 	for _, path := range paths {
-		source, err := fs.ReadFile(screens, path)
+		source, err := fs.ReadFile(app, path)
 		if err != nil {
 			t.Fatal(err)
 		}

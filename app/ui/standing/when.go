@@ -3,7 +3,6 @@ package standing
 import (
 	"time"
 
-	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/core"
 )
@@ -59,8 +58,8 @@ func Day(today, d core.Date) string {
 	case n == -1:
 		return "yesterday"
 	case n > 0:
-		return "in " + xwidget.CountOf(n, "day", "days")
+		return "in " + plural.Count(n, "day", "days")
 	default:
-		return xwidget.CountOf(-n, "day", "days") + " ago"
+		return plural.Count(-n, "day", "days") + " ago"
 	}
 }

@@ -44,7 +44,7 @@ func leadPhone(phone string) step {
 func typedPhone(phone string) step {
 	return func(w *world) {
 		w.now = w.now.Add(time.Minute)
-		expect.NoError(w.t, w.store.SetSetting(w.t.Context(), pack.SettingPhone, phone))
+		expect.NoError(w.t, w.store.SetSetting(w.t.Context(), command.SettingLeadPhone, phone))
 	}
 }
 

@@ -147,7 +147,7 @@ func Glance(a *guests.ArrivalRow, now time.Time) (c Check, isFinal bool) {
 
 // Read checks one arrival. It reads their pack, which takes several queries, so only call it for people who are shown.
 func Read(ctx context.Context, from Source, arrival core.ID, now time.Time) (Check, error) {
-	phone, err := from.Setting(ctx, pack.SettingPhone)
+	phone, err := from.Setting(ctx, command.SettingLeadPhone)
 	if err != nil {
 		return Check{}, err
 	}

@@ -57,7 +57,7 @@ func newWorld(t testing.TB) *world {
 	w.do(arrivals.TickStep{Arrival: w.anju, Step: core.DayStart, State: core.StepPlanned, On: w.facts.At.Date() + 11})
 	w.do(pack.SetWords{Org: "RA2", Topic: "out_of_hours", Text: "+44 1632 960150"})
 	w.do(payment.SetDefault{Org: "RA2", Terms: core.PaymentTerms{Payer: core.PayerTrust}})
-	expect.NoError(t, w.store.SetSetting(t.Context(), pack.SettingPhone, "+44 7700 900555"))
+	expect.NoError(t, w.store.SetSetting(t.Context(), command.SettingLeadPhone, "+44 7700 900555"))
 	w.makeCalls()
 	return w
 }

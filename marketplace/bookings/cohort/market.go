@@ -345,9 +345,3 @@ func (c *Choice) partiesOf(people []*Person) (all []party) {
 	}
 	return all
 }
-
-// WorkplaceIn returns an arrival's workplace or, if none is recorded, their employer's main site. It returns zero for a
-// workplace that this computer does not know yet, since the main site may be far from it.
-func WorkplaceIn(ref *assets.Reference, site, org string) assets.Place {
-	return rooms.Workplace(ref, site, org)
-}

@@ -1,8 +1,6 @@
 package probable
 
 import (
-	"slices"
-
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
@@ -143,11 +141,14 @@ func (v arrived) RoomOfBooking(id core.ID) (*core.Room, error) {
 	if err != nil {
 		return nil, err
 	}
-	room, begun := *saved, *b
+	begun := *b
 	begun.ArrivedOn = v.on
-	room.Bookings = slices.Clone(saved.Bookings)
-	room.Bookings[slices.Index(saved.Bookings, b)] = &begun
-	return &room, nil
+	return saved.WithBookings(func(other *core.Booking) *core.Booking {
+		if other == b {
+			return &begun
+		}
+		return other
+	}), nil
 }
 
 // Never records that a guest slept none of a booking's uncounted nights. It changes no figure.

@@ -20,9 +20,9 @@ type Uncounted struct {
 	isShared bool
 }
 
-func uncounted(b *core.Booking, theNights core.Range) Uncounted {
-	stay := nights.Stay{Week: b.Week, Earlier: b.Earlier, Paid: theNights}
-	return Uncounted{Booking: b.ID, Nights: theNights, Rent: stay.Rent(), isShared: len(b.Guests()) > 1}
+func uncounted(b *core.Booking, dates core.Range) Uncounted {
+	stay := nights.Stay{Week: b.Week, Earlier: b.Earlier, Paid: dates}
+	return Uncounted{Booking: b.ID, Nights: dates, Rent: stay.Rent(), isShared: len(b.Guests()) > 1}
 }
 
 // Stake says what depends on whether the guest moved in.

@@ -113,7 +113,7 @@ func TestEveryDetailSurvivesMerging(t *testing.T) {
 					expect.Len(t, merge.Choices.Found, 1, "the user must hear that the records differ")
 					continue
 				}
-				d.expectIn(t, s.stored(merge.Arrival), "add it to texts in core_arrival.go, and mergedWith in arrival_join_values.go")
+				d.expectIn(t, s.stored(merge.Arrival), "add it to Texts in core/arrival.go, and mergedPersonal in amend/arrival_join_values.go")
 			}
 		})
 	}
@@ -129,7 +129,7 @@ func TestHistoryShowsAChangeToEveryDetail(t *testing.T) {
 			} else {
 				s.do(arrivals.ChangeArrival{Arrival: id, Facts: d.with.Facts, Personal: &d.with.Personal})
 			}
-			d.expectIn(t, s.stored(id), "add it to texts in core_arrival.go")
+			d.expectIn(t, s.stored(id), "add it to Texts in core/arrival.go")
 			lines := must(history.OfGuest(t.Context(), s.Store, must(assets.Builtin()), id))
 			expect.AtLeast(t, len(lines), 2, "add it to changedDetails in history/guest.go")
 		})
@@ -156,7 +156,7 @@ func TestEveryDetailSurvivesExportAndImport(t *testing.T) {
 			continue
 		}
 		t.Run(d.name, func(t *testing.T) {
-			d.expectIn(t, imported[exported[d.name].String()], "add it to readArrivals in lists.go, and to intake/details.go")
+			d.expectIn(t, imported[exported[d.name].String()], "add it to readArrivals in lists.go, and to intake/arrivals_details.go")
 		})
 	}
 	expect.Equal(t, old.load(intake.Arrivals, "arrivals.csv", file).Updated, 0, "an export changes nothing in its own system")

@@ -15,6 +15,7 @@ import (
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/imports"
 	"settle.example/settle/marketplace/imports/reimport"
+	"settle.example/settle/marketplace/imports/spreadsheet"
 	"settle.example/settle/marketplace/volunteers"
 )
 
@@ -83,7 +84,7 @@ func (p *Plan) inOrderOfAnswers(rows []*Row) map[int]core.Instant {
 	for _, r := range rows {
 		if cell := r.Cells[column]; stamps[r.Line] == 0 && cell != "" && len(stamps) > 0 {
 			p.remark(r, fmt.Sprintf("Settle cannot read the time “%s” in %s. It has assumed that this answer came after the one above it.",
-				short(cell), t.columnName(column)))
+				spreadsheet.Short(cell), t.columnName(column)))
 		}
 		above = cmp.Or(stamps[r.Line], above)
 		place[r.Line] = above

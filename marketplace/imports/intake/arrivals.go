@@ -16,6 +16,7 @@ import (
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/imports"
+	"settle.example/settle/marketplace/imports/spreadsheet"
 	"settle.example/settle/marketplace/volunteers/match"
 )
 
@@ -100,7 +101,7 @@ func PlanArrivals(ctx context.Context, store Store, t *Table, o ArrivalOptions) 
 		c := r.arrival()
 		if name := nameOf(&c.Personal); colleagues[identity(name, c.Facts.Org, "")] {
 			r.warn("%s is also under “Colleagues” on the Volunteers page. If this is the same person, remove the colleague. "+
-				"That ends their matches, so ask the same volunteers again for the arrival.", short(name))
+				"That ends their matches, so ask the same volunteers again for the arrival.", spreadsheet.Short(name))
 		}
 		twice.add(&r.reader, &c)
 		return &r.reader, c, c.Facts.Import
@@ -228,7 +229,7 @@ func (r *arrivalReader) group() (code, label string) {
 	code, label = r.o.StaffGroup(said)
 	if code == assets.OtherStaff && said != "" && !strings.EqualFold(said, label) && !strings.EqualFold(said, code) {
 		r.warn("The list gives the profession as “%s”. Settle has used “%s”. "+
-			"Anyone who already has a profession in Settle keeps it.", short(said), label)
+			"Anyone who already has a profession in Settle keeps it.", spreadsheet.Short(said), label)
 	}
 	if plain := core.PlainGroup(code); plain != code {
 		_, label = r.o.StaffGroup(plain) // the label goes into the alias, which everybody reads
@@ -298,7 +299,7 @@ func (r *arrivalReader) note(given string) string {
 	}
 	if note := r.texts("note"); note != "" {
 		if mentionsNewLanding(note) {
-			r.warn("The note “%s” may affect the landing date. Settle does not use dates from notes, so check the landing date.", short(note))
+			r.warn("The note “%s” may affect the landing date. Settle does not use dates from notes, so check the landing date.", spreadsheet.Short(note))
 		}
 		r.kept = append([]string{note}, r.kept...)
 	}
@@ -315,13 +316,13 @@ func (r *reader) name(field string) string {
 		return ""
 	}
 	if name, remark := cutRemark(s); remark != "" && (field == "name" || isRemark(remark)) {
-		r.warn("The list gives the name as “%s”. Settle has used “%s” and added the rest to the notes.", short(s), short(name))
+		r.warn("The list gives the name as “%s”. Settle has used “%s” and added the rest to the notes.", spreadsheet.Short(s), spreadsheet.Short(name))
 		s, r.kept = name, append(r.kept, "Name in the list: "+s)
 	} else if moreThanAName(s) {
-		r.warn("Check the name “%s”. Enter only one person’s name in each row, and put any other details in the notes.", short(s))
+		r.warn("Check the name “%s”. Enter only one person’s name in each row, and put any other details in the notes.", spreadsheet.Short(s))
 	}
 	if written.SpoiltLetters(s) {
-		r.warn("Some letters in “%s” were lost when the file was saved. %s", short(s), howToSave)
+		r.warn("Some letters in “%s” were lost when the file was saved. %s", spreadsheet.Short(s), howToSave)
 	}
 	return s
 }
@@ -352,7 +353,7 @@ func (r *arrivalReader) stay(at core.Instant) int {
 			// A spreadsheet turns 4-6 weeks into 04-Jun.
 			if ok = unit == written.Unsaid || unit == written.Night || s[0] > '9'; ok {
 				r.warn("The length of stay “%s” looks like a date. Settle has used it as the leaving date, so the stay is "+
-					"%d nights.", short(s), n)
+					"%d nights.", spreadsheet.Short(s), n)
 			}
 		}
 		if ok && known && n >= 0 && n <= unlimitedNights {

@@ -10,6 +10,7 @@ import (
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/guests"
+	"settle.example/settle/marketplace/imports/spreadsheet"
 )
 
 // detailColumns are an arrival's taxi, their wish about a volunteer, who pays their rent and which rooms they can have.
@@ -78,7 +79,7 @@ func (r *arrivalReader) details(p *core.Personal) {
 		p.Taxi, p.TaxiPhone = parts[1], parts[2]
 	}
 	if written.SpoiltNumber(p.TaxiPhone) {
-		r.warn("The taxi’s phone number “%s” was not imported because the spreadsheet has rounded it. %s", short(p.TaxiPhone), howToSave)
+		r.warn("The taxi’s phone number “%s” was not imported because the spreadsheet has rounded it. %s", spreadsheet.Short(p.TaxiPhone), howToSave)
 		p.TaxiPhone = ""
 	}
 	p.TaxiPhone, p.MetByPhone = r.localNumber(p.TaxiPhone), r.localNumber(p.MetByPhone)

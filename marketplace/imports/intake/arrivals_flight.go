@@ -4,6 +4,8 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"settle.example/settle/marketplace/imports/spreadsheet"
 )
 
 // oneFlight only allows a space after capitals, as in "BA 118".
@@ -17,7 +19,7 @@ var (
 
 // cutFlight takes the flight out of a cell that also has a date or time: "20/05/2027 06:25 BA118".
 func cutFlight(cell string) (rest, flight string) {
-	if len(cell) > maxHeading || strings.Trim(cell, "0123456789-/.:T ") == "" {
+	if len(cell) > spreadsheet.MaxHeading || strings.Trim(cell, "0123456789-/.:T ") == "" {
 		return cell, ""
 	}
 	for _, at := range slices.Backward(flightBesideDate.FindAllStringSubmatchIndex(cell, -1)) {
@@ -48,7 +50,7 @@ func (r *arrivalReader) flight() string {
 		case flight == "" || isPlaceholder(flight):
 			flight = beside
 		case !strings.Contains(plain(flight), plain(beside)):
-			r.warn("This row has 2 flights. Settle has used “%s”, not “%s”. Check which is right.", short(flight), beside)
+			r.warn("This row has 2 flights. Settle has used “%s”, not “%s”. Check which is right.", spreadsheet.Short(flight), beside)
 		}
 	}
 	return flight

@@ -11,6 +11,7 @@ import (
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/guests"
+	"settle.example/settle/marketplace/imports/spreadsheet"
 	"settle.example/settle/marketplace/query"
 	"settle.example/settle/marketplace/volunteers"
 )
@@ -138,7 +139,7 @@ func (r *reader) answer(key string) string {
 }
 
 func (r *arrivalReader) leaveOut(field, why string) {
-	r.warn("In the “%s” column, “%s” %s, so Settle has left this detail out.", labelOf(r.columns, field), short(r.text(field)), why)
+	r.warn("In the “%s” column, “%s” %s, so Settle has left this detail out.", labelOf(r.columns, field), spreadsheet.Short(r.text(field)), why)
 }
 
 func (r *arrivalReader) member(role core.TeamRole, org string) core.TeamMember {
@@ -165,7 +166,7 @@ func (r *arrivalReader) member(role core.TeamRole, org string) core.TeamMember {
 		return core.TeamMember{}
 	default:
 		r.warn("“%s” is listed for pastoral support. Settle found no member at %s with this name, or found more than one. "+
-			"Settle will record the name and send the pastoral support reminders to the lead.", short(m.Name), org)
+			"Settle will record the name and send the pastoral support reminders to the lead.", spreadsheet.Short(m.Name), org)
 	}
 	return m
 }
@@ -223,7 +224,7 @@ func (r *arrivalReader) worries() string {
 	for _, item := range listed(r.answer("help")) {
 		if volunteers.IsConfidentialHelp(item) {
 			all += "\nHelp wanted: " + item
-			r.warn("“%s” is confidential, so it goes under “Worries”. Only the trust’s leads and the pastoral contact can read it.", short(item))
+			r.warn("“%s” is confidential, so it goes under “Worries”. Only the trust’s leads and the pastoral contact can read it.", spreadsheet.Short(item))
 		}
 	}
 	return strings.TrimSpace(all)

@@ -12,6 +12,7 @@ import (
 	"settle.example/settle/marketplace/amend"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/imports"
+	"settle.example/settle/marketplace/imports/spreadsheet"
 )
 
 const landingDate, landingTime = "arrival_local", "arrival_local:time"
@@ -83,7 +84,7 @@ func (r *arrivalReader) zone(m moment) *time.Location {
 	}
 	zone := zoneNamed(said)
 	if zone == nil {
-		r.fail(landingDate, "Settle does not recognise the time zone “%s”. Enter “UK” or a time zone like UTC+5:30.", short(said))
+		r.fail(landingDate, "Settle does not recognise the time zone “%s”. Enter “UK” or a time zone like UTC+5:30.", spreadsheet.Short(said))
 	}
 	return cmp.Or(zone, core.London)
 }
@@ -112,10 +113,10 @@ func (r *arrivalReader) addTime(m *moment) {
 	case !ok:
 		r.keep(landingDate, said)
 	case m.timed && newer == 0 && clock.at.Format("15:04") != m.at.Format("15:04"):
-		r.warn("This row has 2 landing times. Settle has used %s, not “%s”. Check which is right.", m.at.Format("15:04"), short(said))
+		r.warn("This row has 2 landing times. Settle has used %s, not “%s”. Check which is right.", m.at.Format("15:04"), spreadsheet.Short(said))
 	default:
 		if newer < 0 && len(r.read.alternatives[landingDate]) > 1 {
-			r.warn("This row has a revised landing date but no revised time. Check that %s is still the right time.", short(said))
+			r.warn("This row has a revised landing date but no revised time. Check that %s is still the right time.", spreadsheet.Short(said))
 		}
 		m.at = time.Date(m.at.Year(), m.at.Month(), m.at.Day(), clock.at.Hour(), clock.at.Minute(), 0, 0, time.UTC)
 		m.timed, m.zone = true, cmp.Or(clock.zone, m.zone)
@@ -135,14 +136,14 @@ func (r *arrivalReader) addDays(m *moment, clock moment, said string) {
 			break
 		}
 		if leaves, ok := clockIn(r.row.Cells[r.takeOff]); ok && leaves.at.After(clock.at) {
-			r.warn("This may be an overnight flight. If it lands the day after “%s”, enter “+1” after the landing time.", short(m.text))
+			r.warn("This may be an overnight flight. If it lands the day after “%s”, enter “+1” after the landing time.", spreadsheet.Short(m.text))
 		}
 	case ofLanding:
-		r.warn("“%s” suggests an overnight flight. Check that “%s” is the day the flight lands, not the day it leaves.", short(said), short(m.text))
+		r.warn("“%s” suggests an overnight flight. Check that “%s” is the day the flight lands, not the day it leaves.", spreadsheet.Short(said), spreadsheet.Short(m.text))
 	default:
 		m.later = clock.later
 		r.warn("“%s” suggests an overnight flight that leaves on “%s”. "+
-			"Settle has changed the landing date to the day the flight arrives.", short(said), short(m.text))
+			"Settle has changed the landing date to the day the flight arrives.", spreadsheet.Short(said), spreadsheet.Short(m.text))
 	}
 }
 

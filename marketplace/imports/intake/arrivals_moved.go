@@ -12,6 +12,7 @@ import (
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/imports"
+	"settle.example/settle/marketplace/imports/spreadsheet"
 )
 
 // A person can change trust. A list that gives their reference under another trust moves them. Any other sign of it
@@ -137,13 +138,13 @@ func (x *otherTrusts) whyNotNew(d *arrivalIndex, p *person, c *imports.ImportArr
 	}
 	return fmt.Sprintf("%s may already be in Settle at %s, landing on %s. If they have changed trust, move that record, then import "+
 		"this list again. If this is someone else, add them on the Arrivals page.",
-		short(name), command.OrgLabel(d.known[i].Org), d.known[i].At.Date().Long())
+		spreadsheet.Short(name), command.OrgLabel(d.known[i].Org), d.known[i].At.Date().Long())
 }
 
 func hasMovedTo(name, from, to string) string {
 	return fmt.Sprintf("%s has moved from %s to %s, so Settle has not used this row. Correct or delete the row. "+
 		"If they are coming back, ask their new lead or a coordinator to move their record.",
-		short(name), command.OrgLabel(from), command.OrgLabel(to))
+		spreadsheet.Short(name), command.OrgLabel(from), command.OrgLabel(to))
 }
 
 // mayBeElsewhere returns the organisation of an arrival whom this computer cannot read, and who has the landing of a new
@@ -179,7 +180,7 @@ func (p *Plan) remarkOnSharedLandings(all []sharedLanding) {
 	for _, x := range all {
 		if lines = append(lines, strconv.Itoa(x.source.Line)); len(all) <= few {
 			p.remark(x.source, fmt.Sprintf("%s lands at the same time as someone in the same staff group at %s. %s",
-				short(x.name), command.OrgLabel(x.org), advice))
+				spreadsheet.Short(x.name), command.OrgLabel(x.org), advice))
 		}
 	}
 	if len(all) > few {

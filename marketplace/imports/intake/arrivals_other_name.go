@@ -10,6 +10,7 @@ import (
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/guests"
+	"settle.example/settle/marketplace/imports/spreadsheet"
 )
 
 // OtherName is a row that has an arrival's reference and contact details, but not their name.
@@ -87,9 +88,9 @@ func (p *Plan) askIfSame(d *arrivalIndex, source *Row, who *person) (heldBack bo
 		return false
 	}
 	p.ask(AskSamePerson)
-	known := short(nameOf(&d.known[i].Personal))
+	known := spreadsheet.Short(nameOf(&d.known[i].Personal))
 	question := fmt.Sprintf("Is %s (line %d) the same person as %s, who is already in Settle? "+
-		"They have the same reference and contact details.", short(who.name), source.Line, known)
+		"They have the same reference and contact details.", spreadsheet.Short(who.name), source.Line, known)
 	alike := slices.ContainsFunc(who.words, func(word string) bool {
 		return slices.ContainsFunc(d.who[i].words, func(other string) bool { return nearly(word, other) })
 	})

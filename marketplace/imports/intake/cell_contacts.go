@@ -7,6 +7,7 @@ import (
 
 	"settle.example/settle/internal/written"
 	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/imports/spreadsheet"
 	"settle.example/settle/marketplace/members"
 )
 
@@ -32,7 +33,7 @@ func (r *reader) usableEmail(email string) string {
 		return email
 	}
 	if !saysNothing(email) && !isPlaceholder(email) {
-		r.warn("Settle has left out “%s”, because it is not one email address. Enter one address, then import the list again.", short(email))
+		r.warn("Settle has left out “%s”, because it is not one email address. Enter one address, then import the list again.", spreadsheet.Short(email))
 	}
 	return ""
 }
@@ -41,7 +42,7 @@ func (r *reader) usableEmail(email string) string {
 func (r *reader) phoneCell() string {
 	s := r.text("phone")
 	if r.phoneWasRounded(s) {
-		r.warn("The phone number “%s” was not imported because the spreadsheet has rounded it. %s", short(s), howToSave)
+		r.warn("The phone number “%s” was not imported because the spreadsheet has rounded it. %s", spreadsheet.Short(s), howToSave)
 		return ""
 	}
 	return numberToRing(s)
@@ -74,7 +75,7 @@ func (r *reader) checkedNumber(number string, withoutMistyped func(string) strin
 	if withoutMistyped(number) == number {
 		return number
 	}
-	r.warn("Settle has left out “%s”, because a UK phone number has 11 digits. Correct it, then import the list again.", short(number))
+	r.warn("Settle has left out “%s”, because a UK phone number has 11 digits. Correct it, then import the list again.", spreadsheet.Short(number))
 	r.cautions = appendOnce(r.cautions, "Some phone numbers are mistyped (%s).")
 	return ""
 }

@@ -26,7 +26,7 @@ var daysLater = regexp.MustCompile(`(?i)[ ,]*\(?(?:\+ ?([12]) ?(?:days?|d)?|⁺�
 
 func splitTime(cell string) (t timeText) {
 	cell, t.flight = cutFlight(cell)
-	if t.text, t.zone = cutZone(cell); len(t.text) > maxHeading || !strings.ContainsAny(t.text, "+⁺xXwW") {
+	if t.text, t.zone = cutZone(cell); len(t.text) > spreadsheet.MaxHeading || !strings.ContainsAny(t.text, "+⁺xXwW") {
 		return t
 	}
 	if m := daysLater.FindStringSubmatch(t.text); m != nil {
@@ -114,7 +114,7 @@ var westOfUTC = regexp.MustCompile(`^\d{4}-\d\d-\d\d[T ]\d\d:[\d:.]+ ?[-+]\d\d:?
 
 func (r *reader) warnOfYear(m moment) {
 	if m.yearless {
-		r.warn("The date “%s” does not include a year, so Settle has used %d.", short(m.text), m.at.Year())
+		r.warn("The date “%s” does not include a year, so Settle has used %d.", spreadsheet.Short(m.text), m.at.Year())
 	}
 }
 
@@ -150,15 +150,15 @@ func whyNoDate(s string, today time.Time, err error) string {
 		a, _, _ := written.Moment(s, written.DayFirst, today)
 		b, _, _ := written.Moment(s, written.MonthFirst, today)
 		return fmt.Sprintf("“%s” could be %s or %s, because this list mixes UK and US date formats. Enter the month as a word.",
-			short(s), a.Format("2 January"), b.Format("2 January"))
+			spreadsheet.Short(s), a.Format("2 January"), b.Format("2 January"))
 	case errors.Is(err, written.ErrNoSuchDay):
-		return fmt.Sprintf("“%s” is not a real date. Check the day and the month.", short(s))
+		return fmt.Sprintf("“%s” is not a real date. Check the day and the month.", spreadsheet.Short(s))
 	case errors.Is(err, written.ErrWeekday):
-		return fmt.Sprintf("In “%s”, the day of the week does not match the date. Correct the day or the date.", short(s))
+		return fmt.Sprintf("In “%s”, the day of the week does not match the date. Correct the day or the date.", spreadsheet.Short(s))
 	case !strings.ContainsAny(s, "0123456789"):
-		return fmt.Sprintf("“%s” is not a date. Import this row again when you know the date.", short(s))
+		return fmt.Sprintf("“%s” is not a date. Import this row again when you know the date.", spreadsheet.Short(s))
 	}
-	return fmt.Sprintf("“%s” is not a date between 2000 and 2199. Enter a date like 7 December 2026 or 07/12/2026 06:05.", short(s))
+	return fmt.Sprintf("“%s” is not a date between 2000 and 2199. Enter a date like 7 December 2026 or 07/12/2026 06:05.", spreadsheet.Short(s))
 }
 
 // dayCount matches a spreadsheet's serial date from 2009 to 2064. A CSV file has these if the column had no date format.

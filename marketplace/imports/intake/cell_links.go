@@ -4,6 +4,8 @@ import (
 	"net/url"
 	"regexp"
 	"strings"
+
+	"settle.example/settle/marketplace/imports/spreadsheet"
 )
 
 // webAddress finds a web address in a text, with or without https://.
@@ -16,10 +18,10 @@ func (r *directoryReader) website() string {
 		return text
 	}
 	if u, err := url.Parse(link); err == nil && (u.Scheme == "https" || u.Scheme == "http") && u.Host != "" && u.User == nil {
-		r.warn("“%s” is a link, so Settle has used its web address: %s", short(text), clip(link, maxHeading))
+		r.warn("“%s” is a link, so Settle has used its web address: %s", spreadsheet.Short(text), spreadsheet.Clip(link, spreadsheet.MaxHeading))
 		return link
 	}
-	r.warn("The website “%s” is not a web address. Enter an address like www.example.org.", short(text))
+	r.warn("The website “%s” is not a web address. Enter an address like www.example.org.", spreadsheet.Short(text))
 	return text
 }
 
@@ -42,6 +44,6 @@ func (r *reader) orLinkedEmail(text string) string {
 	if err != nil || !strings.Contains(address, "@") {
 		return text
 	}
-	r.warn("“%s” is a link, so Settle has used its email address. Check that this is the right address.", short(text))
+	r.warn("“%s” is a link, so Settle has used its email address. Check that this is the right address.", spreadsheet.Short(text))
 	return address
 }

@@ -67,7 +67,7 @@ func (r *reader) text(key string) string {
 	}
 	switch {
 	case r.row.markup.StrikeOf(i) == spreadsheet.WhollyStruck:
-		r.warn("Settle has ignored “%s” in %s because it is crossed out.", short(s), r.t.columnName(i))
+		r.warn("Settle has ignored “%s” in %s because it is crossed out.", spreadsheet.Short(s), r.t.columnName(i))
 		return ""
 	case isError(s):
 		r.warn("Settle has ignored “%s” in %s because it is a spreadsheet error.", s, r.t.columnName(i))
@@ -88,7 +88,7 @@ func (r *reader) heading(key string) string {
 
 // warn adds a remark about the row, once.
 func (r *reader) warn(format string, args ...any) {
-	if text := fmt.Sprintf(format, args...); !slices.Contains(r.remarks[:min(len(r.remarks), MaxColumns)], text) {
+	if text := fmt.Sprintf(format, args...); !slices.Contains(r.remarks[:min(len(r.remarks), spreadsheet.MaxColumns)], text) {
 		r.remarks = append(r.remarks, text)
 	}
 }
@@ -121,11 +121,11 @@ func (r *reader) fail(field, format string, args ...any) {
 func (r *reader) keep(field, value string) {
 	label := labelOf(r.columns, field)
 	if !listsOf(r.columns)[0].has("note") {
-		r.warn("Settle does not recognise %[2]q in the “%[1]s” column and has left it out.", label, short(value))
+		r.warn("Settle does not recognise %[2]q in the “%[1]s” column and has left it out.", label, spreadsheet.Short(value))
 		return
 	}
 	r.kept = append(r.kept, storedLabel(r.columns, field)+": "+value)
-	r.warn("Settle does not recognise %[2]q in the “%[1]s” column and has added it to the notes.", label, short(value))
+	r.warn("Settle does not recognise %[2]q in the “%[1]s” column and has added it to the notes.", label, spreadsheet.Short(value))
 }
 
 // needed reads a cell that must not be empty.
@@ -139,9 +139,9 @@ func (r *reader) needed(field string) string {
 	case !ok || r.row.Cells[i] == "":
 		r.fail(field, "The “%s” column is empty in this row. Enter the missing details.", label)
 	case r.row.markup.StrikeOf(i) == spreadsheet.WhollyStruck:
-		r.fail(field, "In the “%s” column, “%s” is crossed out. Enter the correct details.", label, short(r.row.Cells[i]))
+		r.fail(field, "In the “%s” column, “%s” is crossed out. Enter the correct details.", label, spreadsheet.Short(r.row.Cells[i]))
 	default:
-		r.fail(field, "The “%s” column shows the spreadsheet error “%s”. Replace it with the correct details.", label, short(r.row.Cells[i]))
+		r.fail(field, "The “%s” column shows the spreadsheet error “%s”. Replace it with the correct details.", label, spreadsheet.Short(r.row.Cells[i]))
 	}
 	return ""
 }
@@ -164,10 +164,10 @@ func (r *reader) org(field, fallback string, trust func(string) (string, bool)) 
 	if s != "" && !looksLikeACode(s) {
 		if heading := foldedWords(r.heading(field)); r.read.all[field] == "" && hasWord(heading, workplaceWords) {
 			r.fail(field, "Settle does not recognise the hospital “%s”, so it cannot work out the trust. "+
-				"Enter the hospital’s full name, or add a “Trust” column to your list.", short(s))
+				"Enter the hospital’s full name, or add a “Trust” column to your list.", spreadsheet.Short(s))
 		}
 		r.fail(field, "Settle does not recognise the organisation “%s”. Enter the full name of the employer or hospital, "+
-			"or ask your coordinator to add it.", short(s))
+			"or ask your coordinator to add it.", spreadsheet.Short(s))
 	}
 	return strings.ToUpper(s)
 }
@@ -194,7 +194,7 @@ func (r *reader) whole(field string, low, high int) int {
 	}
 	f, err := strconv.ParseFloat(wholeNumber(withoutWords(r.count(field), countWords)), 64)
 	if err != nil || f != math.Trunc(f) || f < float64(low) || f > float64(high) {
-		r.fail(field, "In the “%s” column, %q is not a whole number from %d to %d. Correct it, or leave the cell empty.", labelOf(r.columns, field), short(s), low, high)
+		r.fail(field, "In the “%s” column, %q is not a whole number from %d to %d. Correct it, or leave the cell empty.", labelOf(r.columns, field), spreadsheet.Short(s), low, high)
 		return 0
 	}
 	return int(f)
@@ -209,7 +209,7 @@ func (r *reader) nights(field string, from time.Time, high int) int {
 	unit, known := r.unit(field)
 	n, ok := written.Nights(wholeNumber(r.count(field)), unit, from)
 	if !ok || !known || n < 0 || n > high {
-		r.fail(field, "In the “%s” column, “%s” is not a length of stay. Enter a length like 28 nights or 3 months.", labelOf(r.columns, field), short(s))
+		r.fail(field, "In the “%s” column, “%s” is not a length of stay. Enter a length like 28 nights or 3 months.", labelOf(r.columns, field), spreadsheet.Short(s))
 		return 0
 	}
 	return n
@@ -224,7 +224,7 @@ func (r *reader) degrees(field string, bound float64) (f float64, ok bool) {
 	f, err := strconv.ParseFloat(plainNumber(s), 64)
 	if err != nil || math.IsNaN(f) || math.Abs(f) > bound {
 		r.fail(field, "In the “%s” column, %q is not a valid latitude or longitude. "+
-			"Enter a number like 51.2362, or leave the cell empty.", labelOf(r.columns, field), short(s))
+			"Enter a number like 51.2362, or leave the cell empty.", labelOf(r.columns, field), spreadsheet.Short(s))
 		return 0, false
 	}
 	return f, true
@@ -244,7 +244,7 @@ func (r *reader) flag(field string) (yes, said bool) {
 	}
 	first, rest, _ := strings.Cut(strings.NewReplacer(",", " ", "(", " ", ";", " ", "-", " ", "–", " ").Replace(s), " ")
 	if yes, ok := written.YesNo(first); ok && len(first) > 1 && strings.TrimSpace(rest) != "" && (!yes || !reliedOn[field]) {
-		r.warn("Settle has only used the first word of “%s” in the “%s” column.", short(s), labelOf(r.columns, field))
+		r.warn("Settle has only used the first word of “%s” in the “%s” column.", spreadsheet.Short(s), labelOf(r.columns, field))
 		return yes, true
 	}
 	r.keep(field, s)

@@ -8,6 +8,7 @@ import (
 
 	"settle.example/settle/internal/written"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/imports/spreadsheet"
 )
 
 // unitOf returns the unit in a column's heading, or else in the line above or below it.
@@ -18,7 +19,7 @@ func (t *Table) unitOf(column int) written.Unit {
 // notesAbout returns the titles and footnotes that have one of the words: "All rents are per month".
 func (t *Table) notesAbout(words map[string]bool) (notes []string) {
 	for _, l := range t.LeftOut[:min(len(t.LeftOut), sampled)] {
-		if (l.Why == whyTitle || l.Why == whyOneCell) && len(l.Text) < maxHeading && hasWord(foldedWords(l.Text), words) {
+		if (l.Why == whyTitle || l.Why == whyOneCell) && len(l.Text) < spreadsheet.MaxHeading && hasWord(foldedWords(l.Text), words) {
 			notes = append(notes, l.Text)
 		}
 	}
@@ -131,7 +132,7 @@ var (
 
 // cutPeriod removes a period that package written does not know, such as a fortnight.
 func cutPeriod(text string) (rest string, p period) {
-	if len(text) > 2*maxHeading || strings.Trim(text, "£0123456789.,") == "" {
+	if len(text) > 2*spreadsheet.MaxHeading || strings.Trim(text, "£0123456789.,") == "" {
 		return text, p
 	}
 	if m := longPeriod.FindStringSubmatch(text); m != nil {
@@ -189,7 +190,7 @@ func (r *reader) money(field string) (week core.Pence, ok bool) {
 	per := cmp.Or(own, periodNamed(r.text(field+":unit")), format.period)
 	if per == (period{}) {
 		per = period{unit: written.Week, count: 1, unclear: r.read.says(field + ":unit")}
-		r.warn("Settle has assumed that “%[2]s” in the “%[1]s” column is a weekly amount.", label, short(s))
+		r.warn("Settle has assumed that “%[2]s” in the “%[1]s” column is a weekly amount.", label, spreadsheet.Short(s))
 	}
 	pounds := strings.Contains(written.Fold(s), "gbp")
 	if currency := r.text(field + ":currency"); !pounds && currency != "" {
@@ -202,10 +203,10 @@ func (r *reader) money(field string) (week core.Pence, ok bool) {
 	pence = (written.PerWeek(pence, per.unit) + per.count/2) / max(per.count, 1)
 	switch {
 	case !ok || pence > maxRent || format.foreign && !pounds:
-		r.fail(field, "In the “%s” column, “%s” is not an amount in pounds. Enter an amount like £110 or £110.50.", label, short(s))
+		r.fail(field, "In the “%s” column, “%s” is not an amount in pounds. Enter an amount like £110 or £110.50.", label, spreadsheet.Short(s))
 	case per.unclear:
 		r.fail(field, "In the “%s” column, it is not clear what period “%s” covers. "+
-			"Enter an amount like £110 a week or £475 a month.", label, short(s))
+			"Enter an amount like £110 a week or £475 a month.", label, spreadsheet.Short(s))
 	default:
 		return core.Pence(pence), true
 	}

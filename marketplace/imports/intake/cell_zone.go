@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/imports/spreadsheet"
 )
 
 // zoneOffsets are the time zones that recruitment agencies write, in minutes east of UTC. IST is India's.
@@ -35,7 +36,7 @@ var (
 
 // cutZone removes the time zone from a cell or heading. The zone is nil if the text names none.
 func cutZone(text string) (rest string, zone *time.Location) {
-	if len(text) > 2*maxHeading || strings.Trim(text, "0123456789-/.:T ") == "" {
+	if len(text) > 2*spreadsheet.MaxHeading || strings.Trim(text, "0123456789-/.:T ") == "" {
 		return text, nil
 	}
 	text = gluedZone.ReplaceAllString(zoneSuffix.ReplaceAllString(strings.Replace(text, "(Z)", "UTC", 1), "$1 UTC$2"), "$1 $2")

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"settle.example/settle/internal/written"
+	"settle.example/settle/marketplace/imports/spreadsheet"
 )
 
 // critical are the kinds of value that a weak guess must never supply.
@@ -251,7 +252,7 @@ func (t *Table) ofRespondent(column int) bool {
 // sameNames reports whether two columns name the same person in every row that has both.
 func (t *Table) sameNames(a, b int) bool {
 	return !slices.ContainsFunc(t.Rows, func(r Row) bool {
-		x, y := foldedWords(clip(r.Cells[a], maxHeading)), foldedWords(clip(r.Cells[b], maxHeading))
+		x, y := foldedWords(spreadsheet.Clip(r.Cells[a], spreadsheet.MaxHeading)), foldedWords(spreadsheet.Clip(r.Cells[b], spreadsheet.MaxHeading))
 		return sharedWords(x, y) < min(len(x), len(y), 2)
 	})
 }

@@ -11,6 +11,7 @@ import (
 
 	"settle.example/settle/internal/written"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/imports/spreadsheet"
 )
 
 // valueKind is the type of a column's values. Text matches anything.
@@ -94,7 +95,7 @@ func sampleOf(t *Table, column int, today time.Time, n *names) *sample {
 	s := &sample{today: today, names: n, shares: map[valueKind]float64{}, withFlights: isAboutLandingTime(t.Header[column])}
 	for i := range t.Rows {
 		c := t.Rows[i].amount(column)
-		if s.filled = s.filled || c != ""; c != "" && len(c) < maxHeading && !isPlaceholder(c) && !livesHere(c) {
+		if s.filled = s.filled || c != ""; c != "" && len(c) < spreadsheet.MaxHeading && !isPlaceholder(c) && !livesHere(c) {
 			if s.cells = append(s.cells, c); len(s.cells) == sampled {
 				break
 			}

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"settle.example/settle/internal/written"
+	"settle.example/settle/marketplace/imports/spreadsheet"
 )
 
 // columnFormat is what a column's heading and other cells say about a value that does not say it itself.
@@ -64,7 +65,7 @@ func formatOf(t *Table, column int, k valueKind, samples []*sample, a Answers) c
 			f.period = cmp.Or(periodNamed(a.All[AskRentPeriod]), f.period)
 		}
 		if note := strings.Join(t.notesAbout(rentWords), " "); f.period == (period{}) && statesPeriod.MatchString(note) {
-			f.period, f.note = periodIn(strings.Join(statesPeriod.FindAllString(note, -1), " ")), clip(note, maxHeading)
+			f.period, f.note = periodIn(strings.Join(statesPeriod.FindAllString(note, -1), " ")), spreadsheet.Clip(note, spreadsheet.MaxHeading)
 		}
 		f.pence, f.foreign = slices.Contains(foldedWords(heading), "pence"), otherCurrency.MatchString(heading+" "+upper)
 	case isMoment, isClock:
@@ -135,7 +136,7 @@ func (s *sample) ownOrder(t *Table, column int) dateOrder {
 		if day, clock, _ := strings.Cut(cell, " "); strings.Count(day, "/") == 2 && strings.Trim(clock, "0123456789:") == "" { // many times share one day
 			cell = day
 		}
-		if len(cell) > maxHeading || len(cell) > 4 && cell[4] == '-' && cell[2] != '-' && cell[1] != '-' || seen[cell] { // 2027-01-14
+		if len(cell) > spreadsheet.MaxHeading || len(cell) > 4 && cell[4] == '-' && cell[2] != '-' && cell[1] != '-' || seen[cell] { // 2027-01-14
 			continue
 		}
 		seen[cell] = true

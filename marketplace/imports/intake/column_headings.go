@@ -9,6 +9,7 @@ import (
 	"sync"
 
 	"settle.example/settle/internal/written"
+	"settle.example/settle/marketplace/imports/spreadsheet"
 )
 
 //go:embed headings.csv
@@ -310,7 +311,7 @@ func knownShare(heading []string, words map[string]bool) float64 {
 
 // named returns the field that a heading certainly names, and whether it is a key field of the list.
 func (v *vocabulary) named(heading string) (field string, distinctive bool) {
-	if len(heading) > maxHeading || heading == "" {
+	if len(heading) > spreadsheet.MaxHeading || heading == "" {
 		return "", false
 	}
 	best := 0.0

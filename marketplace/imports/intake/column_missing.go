@@ -7,6 +7,8 @@ import (
 	"slices"
 	"strings"
 	"time"
+
+	"settle.example/settle/marketplace/imports/spreadsheet"
 )
 
 // required describes the fields without which a list cannot be imported: a heading that always works, and a value.
@@ -87,7 +89,7 @@ func (m Mapping) unreadableColumn(t *Table, v *vocabulary, field string) error {
 			advice = fmt.Sprintf("Enter values like “%s”", r.example)
 		}
 		return invalidError("Settle cannot read “%s” as %s, in the “%s” column of %s. %s, or select another column.",
-			short(s.cells[wrong]), r.what, short(heading), t.Name, advice).On(field)
+			spreadsheet.Short(s.cells[wrong]), r.what, spreadsheet.Short(heading), t.Name, advice).On(field)
 	}
 	return nil
 }
@@ -154,11 +156,11 @@ func checkAnswers(all map[string]string) error {
 	}
 	for question, said := range all {
 		if allowed := choices[WithoutLine(question)]; allowed != nil && said != "" && !slices.Contains(allowed, said) {
-			return invalid("You cannot use “%s” for the “%s” setting. Use one of these: %s.", short(said), question, strings.Join(allowed, ", "))
+			return invalid("You cannot use “%s” for the “%s” setting. Use one of these: %s.", spreadsheet.Short(said), question, strings.Join(allowed, ", "))
 		}
 	}
 	if said := all[AskRentPeriod]; said != oneStay && periodNamed(said).unclear {
-		return invalid("You cannot use “%s” for the “%s” setting. Use night, week, fortnight, month or year.", short(said), AskRentPeriod)
+		return invalid("You cannot use “%s” for the “%s” setting. Use night, week, fortnight, month or year.", spreadsheet.Short(said), AskRentPeriod)
 	}
 	return nil
 }

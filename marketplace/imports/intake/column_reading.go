@@ -272,7 +272,7 @@ func (t *Table) ColumnNamed(heading string) (int, error) {
 			return i, nil
 		}
 	}
-	return 0, invalid("%s has no column called “%s”. The columns are: %s.", t.Name, short(heading), headingsFound(t.Header))
+	return 0, invalid("%s has no column called “%s”. The columns are: %s.", t.Name, spreadsheet.Short(heading), headingsFound(t.Header))
 }
 
 // isOwnHeading reports whether a column is headed as in Settle's exports. Elsewhere, "title" could mean Mr or Mrs.

@@ -8,6 +8,7 @@ import (
 
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/internal/written"
+	"settle.example/settle/marketplace/imports/spreadsheet"
 	"settle.example/settle/marketplace/signup"
 )
 
@@ -41,7 +42,7 @@ func (r *Reading) remarks(t *Table, columns []Column) []Remark {
 			"If they are wrong, select “Correct swapped dates” under “Date order”. In settlectl, set the date order to “swapped”.")
 	}
 	if r.Title != "" {
-		say("There is no profession column, so Settle has taken the profession from “%s”.", short(r.Title))
+		say("There is no profession column, so Settle has taken the profession from “%s”.", spreadsheet.Short(r.Title))
 	}
 	for i, c := range r.Columns {
 		name, label := t.columnName(i), labelOf(columns, c.Field)
@@ -63,9 +64,9 @@ func (r *Reading) remarks(t *Table, columns []Column) []Remark {
 		}
 		switch f := r.formats[i]; {
 		case f.order == written.MonthFirst && f.proof != "" && !f.borrowed:
-			say("Settle has assumed that the dates in %s have the month first, because the column contains “%s”.", name, short(f.proof))
+			say("Settle has assumed that the dates in %s have the month first, because the column contains “%s”.", name, spreadsheet.Short(f.proof))
 		case f.borrowed:
-			say("Settle has assumed that the dates in %s have the %s, like “%s” in another column. Check that this is right.", name, orderWords[f.order], short(f.proof))
+			say("Settle has assumed that the dates in %s have the %s, like “%s” in another column. Check that this is right.", name, orderWords[f.order], spreadsheet.Short(f.proof))
 		case f.order == written.Open && f.ambiguous:
 			say("The dates in %s could have the day or the month first. Settle has assumed that the day comes first.", name)
 		case f.note != "":
@@ -130,10 +131,10 @@ func describeLines(lines []LeftOut, what string) (all []Remark) {
 		var names []string
 		for i, l := range byReason[why] {
 			if i == most {
-				names = append(names, thousands(len(byReason[why])-most)+" more")
+				names = append(names, plural.Number(len(byReason[why])-most)+" more")
 				break
 			}
-			names = append(names, fmt.Sprintf("%d (“%s”)", l.Line, short(l.Text)))
+			names = append(names, fmt.Sprintf("%d (“%s”)", l.Line, spreadsheet.Short(l.Text)))
 		}
 		what := what
 		if why == whyNewHost || why == whyNewVolunteer {

@@ -8,10 +8,12 @@ import (
 	"slices"
 	"strings"
 
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/internal/written"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/directory"
+	"settle.example/settle/marketplace/imports/spreadsheet"
 )
 
 // directoryEntry is [Last.What] for an import of a directory.
@@ -26,13 +28,13 @@ var aboutRecruits = regexp.MustCompile(`\b(flight|landing|lands|arrival|arrives|
 // organisation "system" is the whole system.
 func PlanDirectory(ctx context.Context, store Store, t *Table, m Mapping, a Answers) (*Plan, error) {
 	if len(t.Rows) > maxDirectoryRows {
-		return nil, invalid("%s has more than %s rows. Keep only the entries that new colleagues need.", t.Name, thousands(maxDirectoryRows))
+		return nil, invalid("%s has more than %s rows. Keep only the entries that new colleagues need.", t.Name, plural.Number(maxDirectoryRows))
 	}
 	for _, heading := range t.Header {
 		if aboutRecruits.MatchString(written.Fold(heading)) {
 			return nil, core.Errorf(core.Refused, "%s looks like a list of people. "+
 				"Everyone in your system can see the directory, so check that this is the right file. "+
-				"If it is, remove the column “%s” and try again.", t.Name, short(heading))
+				"If it is, remove the column “%s” and try again.", t.Name, spreadsheet.Short(heading))
 		}
 	}
 	read, err := readingFor(t, DirectoryColumns, m, a)
@@ -191,7 +193,7 @@ func itemChange(line int, was, is directory.Item) Change {
 	before := directoryCells(was)
 	for i, cell := range directoryCells(is) {
 		if cell != before[i] {
-			c.add("The “%s” field has changed to “%s”.", DirectoryColumns[i].Label, short(cell))
+			c.add("The “%s” field has changed to “%s”.", DirectoryColumns[i].Label, spreadsheet.Short(cell))
 		}
 	}
 	if was.LastDay != is.LastDay {

@@ -9,6 +9,7 @@ import (
 	"settle.example/settle/internal/written"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/directory"
+	"settle.example/settle/marketplace/imports/spreadsheet"
 )
 
 // DirectoryColumns are the columns of a directory. Here "Organisation" is the name of a service, not a trust.
@@ -115,7 +116,7 @@ func (r *directoryReader) readDetails() {
 		Email: r.orLinkedEmail(r.cell("email")), Website: r.website(), Address: r.cell("address"), Times: r.cell("times"),
 	}
 	if said := r.cell("phone"); r.markup("phone").IsNumber && r.phoneWasRounded(said) {
-		r.fail("phone", "The spreadsheet has rounded the phone number “%s”. Format the column as text and enter the number again.", short(said))
+		r.fail("phone", "The spreadsheet has rounded the phone number “%s”. Format the column as text and enter the number again.", spreadsheet.Short(said))
 	}
 	for _, part := range []string{r.cell("town"), r.cell("postcode")} {
 		if !strings.HasSuffix(d.Address, part) {
@@ -173,6 +174,6 @@ func (r *directoryReader) readLastDay() {
 	if m, ok := trial.moment(lastDayColumn.Field, r.details.Date.Time()); ok {
 		r.details.LastDay = m.date()
 	} else {
-		r.warn("Settle cannot read the last day “%s”, so it has been left out. Enter a date like 14 January 2027.", short(said))
+		r.warn("Settle cannot read the last day “%s”, so it has been left out. Enter a date like 14 January 2027.", spreadsheet.Short(said))
 	}
 }

@@ -8,6 +8,7 @@ import (
 	"settle.example/settle/internal/written"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/directory"
+	"settle.example/settle/marketplace/imports/spreadsheet"
 )
 
 // AskSameEvent is like [AskSameRoom], and says whether a row moves an event that is not in the list.
@@ -38,7 +39,7 @@ func (p *Plan) askIfSameEvents(d *directory.Directory, readers []*directoryReade
 			kept = append(kept, r)
 			continue
 		}
-		other := OtherEvent{r.row.Line, short(r.details.Name), r.details.Date, missing[i].Date}
+		other := OtherEvent{r.row.Line, spreadsheet.Short(r.details.Name), r.details.Date, missing[i].Date}
 		p.OtherEvents = append(p.OtherEvents, other)
 		switch cmp.Or(p.Reading.all[other.Field()], p.Reading.all[AskSameEvent]) {
 		case "no":

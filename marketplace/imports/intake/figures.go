@@ -52,7 +52,7 @@ var figurePatterns = sync.OnceValue(func() map[string]*regexp.Regexp {
 })
 
 func figureField(heading string) string {
-	said := strings.ReplaceAll(written.Fold(clip(heading, maxHeading)), " ", "")
+	said := strings.ReplaceAll(written.Fold(spreadsheet.Clip(heading, spreadsheet.MaxHeading)), " ", "")
 	for field, pattern := range figurePatterns() {
 		isCount := field == progress.Headcount || field == progress.Leavers || field == progress.Promoted
 		isPercent := strings.Contains(heading, "%")
@@ -122,11 +122,11 @@ func ReadFigures(path, sheet string, year int) (years []progress.Year, notes []s
 	}
 	for _, l := range t.LeftOut {
 		if l.Line > t.HeaderLine {
-			r.notes = append(r.notes, fmt.Sprintf("Line %d (“%s”) was left out because it %s.", l.Line, short(l.Text), l.Why))
+			r.notes = append(r.notes, fmt.Sprintf("Line %d (“%s”) was left out because it %s.", l.Line, spreadsheet.Short(l.Text), l.Why))
 		}
 	}
 	for _, other := range t.Others {
-		r.notes = append(r.notes, fmt.Sprintf("Settle has ignored the sheet “%s”.", short(other)))
+		r.notes = append(r.notes, fmt.Sprintf("Settle has ignored the sheet “%s”.", spreadsheet.Short(other)))
 	}
 	return years, r.notes, nil
 }
@@ -140,7 +140,7 @@ func (r *figureReader) readHeadings(t *Table) error {
 	for i, heading := range t.Header {
 		switch field := figureField(heading); {
 		case field == "":
-			r.notes = append(r.notes, fmt.Sprintf("Settle has ignored the %s column, “%s”.", plural.Ordinal(i+1), short(heading)))
+			r.notes = append(r.notes, fmt.Sprintf("Settle has ignored the %s column, “%s”.", plural.Ordinal(i+1), spreadsheet.Short(heading)))
 		case r.has(field):
 			return invalid("The columns “%s” and “%s” mean the same thing. Remove one of them.", t.Header[r.columns[field]], heading)
 		default:

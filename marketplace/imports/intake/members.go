@@ -12,6 +12,7 @@ import (
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/imports"
+	"settle.example/settle/marketplace/imports/spreadsheet"
 	"settle.example/settle/marketplace/members"
 )
 
@@ -124,7 +125,7 @@ func (l *peopleList) person(r *reader) imports.ImportPerson {
 		r.fail("name", "The name is missing. Enter the person’s name.")
 	}
 	if _, err := command.CheckEmail(c.Email); err != nil {
-		r.fail("email", "“%s” is not an email address. Enter one address, like name@example.org.", short(c.Email))
+		r.fail("email", "“%s” is not an email address. Enter one address, like name@example.org.", spreadsheet.Short(c.Email))
 	}
 	if r.leftOut = l.members.whyErased(c.Name, c.Org, c.Email); r.leftOut != "" {
 		return c
@@ -134,12 +135,12 @@ func (l *peopleList) person(r *reader) imports.ImportPerson {
 	switch {
 	case again && !mayBeOnePerson(before.Name, c.Name):
 		r.fail("email", "The email address for %s is also listed for %s, on line %d. Enter a different email address for each person.",
-			short(c.Name), short(before.Name), l.lines[who])
+			spreadsheet.Short(c.Name), spreadsheet.Short(before.Name), l.lines[who])
 	case again && c.Email == "" && before.Phone != "" && c.Phone != "" && before.Phone != c.Phone:
-		r.fail("email", "There are 2 people called %s. Add an email address for each of them.", short(c.Name))
+		r.fail("email", "There are 2 people called %s. Add an email address for each of them.", spreadsheet.Short(c.Name))
 	case c.Email == "" && len(l.emails[wordsOf(c.Name)]) > 0:
 		r.fail("email", "%s is also on another row, with an email address. Add an email address to this row to show "+
-			"whether it is the same person.", short(c.Name))
+			"whether it is the same person.", spreadsheet.Short(c.Name))
 	case again && c.Phone == "":
 		c.Phone = before.Phone
 	}
@@ -155,7 +156,7 @@ func (l *peopleList) person(r *reader) imports.ImportPerson {
 		case c.Email != "" && offered.Has(core.RoleVolunteer):
 			r.leftOut, l.awaited[who] = whyNewVolunteer, c
 		default:
-			r.fail("name", "%s is not a member yet, and you cannot add people. Forward their email to a coordinator.", short(c.Name))
+			r.fail("name", "%s is not a member yet, and you cannot add people. Forward their email to a coordinator.", spreadsheet.Short(c.Name))
 		}
 		return c
 	}
@@ -179,7 +180,7 @@ func (l *peopleList) match(r *reader, c *imports.ImportPerson) {
 	case m == nil && l.known[r.row.Line] != nil:
 		m = l.known[r.row.Line]
 	case m != nil && !mayBeOnePerson(nameLike(m, c.Name), c.Name):
-		r.fail("email", othersEmail, short(m.Name), short(c.Name))
+		r.fail("email", othersEmail, spreadsheet.Short(m.Name), spreadsheet.Short(c.Name))
 	case m != nil:
 		r.warnOfOtherName(c.Name, nameLike(m, c.Name), "in Settle")
 		c.Email = "" // they may have a newer one
@@ -188,9 +189,9 @@ func (l *peopleList) match(r *reader, c *imports.ImportPerson) {
 		}
 	case slices.ContainsFunc(sameName, func(m *members.KnownMember) bool { return !m.Contact.EmailIn.IsZero() && len(m.Emails) == 0 }):
 		r.fail("email", "This computer cannot check the email address for %s yet. "+
-			"Share changes with a recruitment lead’s computer, then try again.", short(c.Name))
+			"Share changes with a recruitment lead’s computer, then try again.", spreadsheet.Short(c.Name))
 	case c.Email == "" && len(sameName) > 1:
-		r.fail("email", "There are %d members called %s. Add an email address to show which person you mean.", len(sameName), short(c.Name))
+		r.fail("email", "There are %d members called %s. Add an email address to show which person you mean.", len(sameName), spreadsheet.Short(c.Name))
 	case len(sameName) == 1 && onlyNamesake(sameName[0], c.Email, c.Phone):
 	case len(l.emails[wordsOf(c.Name)]) <= 1:
 		if m = l.members.withName(c.Name, c.Org, c.Email); m != nil && c.Email != "" {
@@ -201,7 +202,7 @@ func (l *peopleList) match(r *reader, c *imports.ImportPerson) {
 		}
 	}
 	if m != nil && m.Roles == 0 {
-		r.fail("name", "%s is no longer a member. To add them again, give them a role on the People page.", short(m.Name))
+		r.fail("name", "%s is no longer a member. To add them again, give them a role on the People page.", spreadsheet.Short(m.Name))
 	}
 	if m != nil {
 		c.Person, c.Name, c.Org = m.ID, m.Name, m.Org
@@ -253,10 +254,10 @@ func (r *reader) roles(offered core.Roles) core.Roles {
 	switch {
 	case other == "":
 	case r.read.all["roles"] != "" || !mayHoldJobTitles(r.heading("roles")):
-		r.fail("roles", "You cannot give someone the role “%s” by importing a list. Enter “host”, “volunteer” or both roles.", short(other))
+		r.fail("roles", "You cannot give someone the role “%s” by importing a list. Enter “host”, “volunteer” or both roles.", spreadsheet.Short(other))
 	case offered == 0:
 		r.warn("Settle has ignored the role “%s”. A list can only make someone a host or a volunteer. "+
-			"A new person with neither role in the list is given both.", short(other))
+			"A new person with neither role in the list is given both.", spreadsheet.Short(other))
 	default:
 		roles |= offered
 	}

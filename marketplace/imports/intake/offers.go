@@ -12,6 +12,7 @@ import (
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/imports"
+	"settle.example/settle/marketplace/imports/spreadsheet"
 	"settle.example/settle/marketplace/query"
 	"settle.example/settle/marketplace/volunteers"
 )
@@ -68,12 +69,12 @@ func volunteerFinder(members []query.MemberRow) func(name, org string) (core.ID,
 		switch ids := firstFound(known[w], former[w]); len(ids) {
 		case 0:
 			return core.ID{}, invalid("There is no member called %q at %s. Import this list as “hosts and "+
-				"volunteers” first, then import it again to add the offers.", short(name), short(org))
+				"volunteers” first, then import it again to add the offers.", spreadsheet.Short(name), spreadsheet.Short(org))
 		case 1:
 			return ids[0], nil
 		default:
 			return core.ID{}, invalid("%d people at %s are called %q. Add a column of email addresses to show which "+
-				"person you mean.", len(ids), short(org), short(name))
+				"person you mean.", len(ids), spreadsheet.Short(org), spreadsheet.Short(name))
 		}
 	}
 }
@@ -142,7 +143,7 @@ func (r *offerReader) offer() imports.ImportOffer {
 	note := strings.TrimSpace(r.texts("note"))
 	title := r.title()
 	if kind := r.text("kind"); volunteers.IsConfidentialHelp(kind) || volunteers.IsConfidentialHelp(title) {
-		r.warn(useDirectory, short(cmp.Or(title, kind)))
+		r.warn(useDirectory, spreadsheet.Short(cmp.Or(title, kind)))
 		if mayBePersonal(kind) {
 			kind = "Confidential help"
 		}
@@ -156,7 +157,7 @@ func (r *offerReader) offer() imports.ImportOffer {
 	}
 	awaited, waits := r.o.awaited[r.who(volunteer, org)]
 	if waits {
-		r.warn("Saving this offer gives your coordinator a task to add %s. You do not need to forward the email.", short(awaited.Name))
+		r.warn("Saving this offer gives your coordinator a task to add %s. You do not need to forward the email.", spreadsheet.Short(awaited.Name))
 	}
 	return imports.ImportOffer{Facts: f, Title: title, Note: note, Awaited: awaited}
 }
@@ -250,7 +251,7 @@ func (r *offerReader) kind() core.OfferKind {
 		for _, part := range listed(s) {
 			if other, ok := offerKind(part); ok && other != kind {
 				r.warn("“%s” lists more than one type of help. Settle has only used “%s”. "+
-					"Add a separate row for each of the others.", short(s), kind.Label())
+					"Add a separate row for each of the others.", spreadsheet.Short(s), kind.Label())
 				break
 			}
 		}
@@ -268,9 +269,9 @@ func (r *offerReader) kind() core.OfferKind {
 		names = append(names, k.String())
 	}
 	if volunteers.IsConfidentialHelp(s) {
-		r.fail("kind", useDirectory, short(s))
+		r.fail("kind", useDirectory, spreadsheet.Short(s))
 	} else if s != "" {
-		r.fail("kind", "%q is not a type of help that Settle recognises. Use one of these: %s.", short(s), strings.Join(names, ", "))
+		r.fail("kind", "%q is not a type of help that Settle recognises. Use one of these: %s.", spreadsheet.Short(s), strings.Join(names, ", "))
 	}
 	return core.OfferOther
 }
@@ -318,7 +319,7 @@ func (r *offerReader) languages() []string {
 		}
 		if !ok {
 			r.fail("languages", "Settle does not recognise the language %q. Enter a name or code, like “Malayalam” or "+
-				"“ml”, or leave the cell empty.", short(name))
+				"“ml”, or leave the cell empty.", spreadsheet.Short(name))
 		}
 		codes = append(codes, code)
 	}
@@ -330,7 +331,7 @@ func (r *offerReader) outcodes() []string {
 	for _, s := range listed(r.filledIn("outcodes")) {
 		out, ok := outcodeIn(s)
 		if !ok {
-			r.fail("outcodes", "%q is not a postcode. Enter the first part of each postcode, like GU1, GU2.", short(s))
+			r.fail("outcodes", "%q is not a postcode. Enter the first part of each postcode, like GU1, GU2.", spreadsheet.Short(s))
 			return nil
 		}
 		codes = append(codes, out)
@@ -348,7 +349,7 @@ func (r *offerReader) airports() []string {
 			}
 		}
 		if len(code) != 3 || r.o.Airport != nil && !r.o.Airport(code) {
-			r.fail("airports", "Settle does not recognise the airport %q. Enter its 3-letter code, such as LHR.", short(s))
+			r.fail("airports", "Settle does not recognise the airport %q. Enter its 3-letter code, such as LHR.", spreadsheet.Short(s))
 		}
 		codes = append(codes, code)
 	}
@@ -365,7 +366,7 @@ func (r *offerReader) days() core.Weekdays {
 		days, ok := daysIn(written.Fold(through.Replace(part)))
 		if !ok {
 			r.fail("days", "%q is not a day of the week. Enter days like “Mon, Wed” or “Mon to Fri”. "+
-				"Leave the cell empty if any day is suitable.", short(part))
+				"Leave the cell empty if any day is suitable.", spreadsheet.Short(part))
 		}
 		all |= days
 	}

@@ -14,6 +14,7 @@ import (
 	"settle.example/settle/marketplace/diary"
 	"settle.example/settle/marketplace/imports"
 	"settle.example/settle/marketplace/imports/reimport"
+	"settle.example/settle/marketplace/imports/spreadsheet"
 	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/rooms/giveaway"
 )
@@ -249,7 +250,7 @@ func (p *Plan) parse(read func(*Row) (*reader, command.Command, [16]byte)) (rows
 			continue
 		}
 		if line := seen[key]; r.reason == "" && line != 0 && key != [16]byte{} && (r.same == "" || r.same != sameAt[line]) {
-			r.fail("ref", "The reference %s is already used on line %d. Enter a different reference for each %s.", short(r.text("ref")), line, p.one)
+			r.fail("ref", "The reference %s is already used on line %d. Enter a different reference for each %s.", spreadsheet.Short(r.text("ref")), line, p.one)
 		}
 		if r.reason != "" {
 			p.reject(source, r.field, core.Invalid, r.reason)

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/core"
 )
 
@@ -50,9 +51,9 @@ func (c Cause) String() string {
 	case n == 1:
 		return fmt.Sprintf("Line %d: %s", c.Lines[0], c.Text)
 	case c.Same:
-		return fmt.Sprintf("%s rows (the first is line %d): %s", thousands(n), c.Lines[0], c.Text)
+		return fmt.Sprintf("%s rows (the first is line %d): %s", plural.Number(n), c.Lines[0], c.Text)
 	default:
-		return fmt.Sprintf("%s rows (for example, line %d): %s", thousands(n), c.Lines[0], c.Text)
+		return fmt.Sprintf("%s rows (for example, line %d): %s", plural.Number(n), c.Lines[0], c.Text)
 	}
 }
 

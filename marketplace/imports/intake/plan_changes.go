@@ -12,6 +12,7 @@ import (
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/imports"
+	"settle.example/settle/marketplace/imports/spreadsheet"
 	"settle.example/settle/marketplace/rooms"
 )
 
@@ -83,7 +84,7 @@ func (w watched) Decide(v command.View) ([]core.Draft, error) {
 	}
 	if c, ok := w.Command.(imports.ImportRoom); ok {
 		if r, err := v.Room(record); err == nil && r.Facts.Outcode != c.Facts.Outcode {
-			w.row.moved = fmt.Sprintf("Room %s is already in Settle with the postcode %s, but this list shows %s.", short(c.Reference), r.Facts.Outcode, c.Facts.Outcode)
+			w.row.moved = fmt.Sprintf("Room %s is already in Settle with the postcode %s, but this list shows %s.", spreadsheet.Short(c.Reference), r.Facts.Outcode, c.Facts.Outcode)
 		}
 	}
 	w.row.change = Change{Line: w.row.source.Line, Subject: record}

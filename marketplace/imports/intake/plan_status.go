@@ -118,7 +118,7 @@ func (s *screener) screen(r *Row) (mark string, leaveOut bool) {
 func (s *screener) reach(r *Row) {
 	for ; s.next < len(s.t.LeftOut) && s.t.LeftOut[s.next].Line < r.Line; s.next++ {
 		if l := s.t.LeftOut[s.next]; l.Why == whyOneCell {
-			s.section = short(l.Text)
+			s.section = spreadsheet.Short(l.Text)
 		}
 	}
 }
@@ -142,7 +142,7 @@ func (s *screener) markOf(r *Row) (mark string, certain bool) {
 			marked, certain = true, true
 		}
 		if marked {
-			if mark = fmt.Sprintf("is marked “%s” in %s", short(r.Cells[i]), s.t.columnName(i)); certain {
+			if mark = fmt.Sprintf("is marked “%s” in %s", spreadsheet.Short(r.Cells[i]), s.t.columnName(i)); certain {
 				return mark, true
 			}
 		}
@@ -161,7 +161,7 @@ func (s *screener) status(role statusRole, cell string) (marked, certain bool) {
 		}
 		cell = remark
 	}
-	said := written.Fold(clip(cell, maxHeading))
+	said := written.Fold(spreadsheet.Clip(cell, spreadsheet.MaxHeading))
 	switch yes, answered := written.YesNo(cell); {
 	case role == endedFlag && (answered || looksLikeData(cell)):
 		return yes || !answered, true
@@ -200,7 +200,7 @@ func (s *screener) setbackIn(r *Row) (kind, said string) {
 			continue
 		}
 		if found := s.setbackInCell(i, r.Cells[i]); found != "" && kind != withdrawn {
-			kind, said = found, fmt.Sprintf("is marked “%s” in %s", short(r.Cells[i]), s.t.columnName(i))
+			kind, said = found, fmt.Sprintf("is marked “%s” in %s", spreadsheet.Short(r.Cells[i]), s.t.columnName(i))
 		}
 	}
 	return kind, said
@@ -223,7 +223,7 @@ func (s *screener) setbackInCell(column int, cell string) string {
 }
 
 func setbackOf(text string) string {
-	said := written.Fold(clip(text, maxHeading))
+	said := written.Fold(spreadsheet.Clip(text, spreadsheet.MaxHeading))
 	switch words := strings.Fields(said); {
 	case !hasWord(words, setbackWords): // which spares most cells the patterns
 	case strings.Contains(text, "?") || hasWord(words, reversalWords) || hasWord(words, liftedWords):
@@ -263,7 +263,7 @@ func (s *screener) unknownStatus(r *Row) string {
 		if s.read.Columns[i].Field == availabilityColumn.Field { // its words are kept for the leads
 			continue
 		}
-		said := written.Fold(clip(r.Cells[i], maxHeading))
+		said := written.Fold(spreadsheet.Clip(r.Cells[i], spreadsheet.MaxHeading))
 		words := strings.Fields(said)
 		known := len(words) > 0 && !slices.ContainsFunc(words, func(w string) bool { return !ordinaryStatusWords[w] })
 		known = known || s.ofStays && (saysStaying.MatchString(said) || saysFinished.MatchString(said))
@@ -271,7 +271,7 @@ func (s *screener) unknownStatus(r *Row) string {
 			continue
 		}
 		if !known || strings.Contains(r.Cells[i], "?") {
-			return fmt.Sprintf("has an unknown status (“%s” in %s)", short(r.Cells[i]), s.t.columnName(i))
+			return fmt.Sprintf("has an unknown status (“%s” in %s)", spreadsheet.Short(r.Cells[i]), s.t.columnName(i))
 		}
 	}
 	return ""
@@ -281,7 +281,7 @@ func (s *screener) unknownStatus(r *Row) string {
 var endedWords = wordSet(written.Fold(endedPhrases) + " cancelled canceled")
 
 func mentionsEnd(cell string) bool {
-	said := written.Fold(clip(cell, maxHeading))
+	said := written.Fold(spreadsheet.Clip(cell, spreadsheet.MaxHeading))
 	for w := range strings.FieldsSeq(said) {
 		if endedWords[w] {
 			return endedAnywhere.MatchString(said)

@@ -11,20 +11,10 @@ import (
 
 	"settle.example/settle/internal/disk"
 	"settle.example/settle/internal/mailfile"
-	"settle.example/settle/internal/plural"
 	"settle.example/settle/internal/written"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/imports/spreadsheet"
 	"settle.example/settle/marketplace/signup"
-)
-
-// Bounds on a file. A cell that is too long refuses its row; everything else refuses the file.
-const (
-	MaxBytes   = spreadsheet.MaxBytes
-	MaxRows    = spreadsheet.MaxRows
-	MaxColumns = spreadsheet.MaxColumns
-	MaxCell    = spreadsheet.MaxCell // characters
-	maxHeading = spreadsheet.MaxHeading
 )
 
 // Table is a file as rows of text.
@@ -81,7 +71,7 @@ func ReadList(name string, data []byte, sheet string, columns []Column) (*Table,
 	f := finder{name: name, lists: listsOf(columns), rents: isRentList(columns), figures: isFigureList(columns)}
 	isEmail := strings.EqualFold(filepath.Ext(name), ".msg") || strings.EqualFold(filepath.Ext(name), ".eml")
 	switch {
-	case len(data) > MaxBytes && !isEmail:
+	case len(data) > spreadsheet.MaxBytes && !isEmail:
 		return nil, tooLarge(name)
 	case len(bytes.TrimSpace(data)) == 0:
 		return nil, invalid("%s is empty. Choose a file with headings and at least one row.", name)
@@ -145,7 +135,7 @@ func ReadListFile(path, sheet string, columns []Column) (*Table, error) {
 		return nil, cannotOpen(path, err)
 	}
 	defer func() { _ = f.Close() }() // it was only read
-	data, err := io.ReadAll(io.LimitReader(f, MaxBytes+1))
+	data, err := io.ReadAll(io.LimitReader(f, spreadsheet.MaxBytes+1))
 	if err != nil {
 		return nil, cannotOpen(path, err)
 	}
@@ -160,7 +150,7 @@ func cannotOpen(path string, err error) error {
 }
 
 func tooLarge(name string) error {
-	return invalid("%s is larger than %d MB. Split it into smaller files and import each one separately.", name, MaxBytes>>20)
+	return invalid("%s is larger than %d MB. Split it into smaller files and import each one separately.", name, spreadsheet.MaxBytes>>20)
 }
 
 func invalid(format string, args ...any) error { return invalidError(format, args...) }
@@ -168,9 +158,3 @@ func invalid(format string, args ...any) error { return invalidError(format, arg
 func invalidError(format string, args ...any) *core.Error {
 	return core.Errorf(core.Invalid, format, args...)
 }
-
-func thousands(n int) string { return plural.Number(n) }
-
-func clip(s string, n int) string { return spreadsheet.Clip(s, n) }
-
-func short(s string) string { return spreadsheet.Short(s) }

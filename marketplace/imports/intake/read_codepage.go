@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strings"
 	"unicode"
+
+	"settle.example/settle/marketplace/imports/spreadsheet"
 )
 
 // A text file that is not Unicode is read as Windows-1252. This file tells the user when that may be wrong.
@@ -18,7 +20,7 @@ func spellingToCheck(text string) []string {
 	for word := range strings.FieldsFuncSeq(text, func(r rune) bool { return !isNotASCII(r) && !unicode.IsLetter(r) }) {
 		isAccented := strings.ContainsFunc(word, isNotASCII) && strings.ContainsFunc(word, unicode.IsLetter)
 		if isAccented && !strings.HasPrefix(word, "£p") { // "£pcm" is a rent
-			words = appendOnce(words, short(word))
+			words = appendOnce(words, spreadsheet.Short(word))
 		}
 		if len(words) == 3 {
 			break
@@ -72,7 +74,7 @@ func (p *Plan) rejectGarbledNames(rows []*Row) {
 	for i, name := range accented {
 		rows[i] = new(*rows[i]) // the table may be planned again with other columns
 		rows[i].Problem = fmt.Sprintf("The name “%s” may be wrong, because Settle cannot read all the letters in this file. "+
-			"Save the original list as .xlsx or “CSV UTF-8”, and import it again.", short(name))
+			"Save the original list as .xlsx or “CSV UTF-8”, and import it again.", spreadsheet.Short(name))
 	}
 }
 

@@ -170,7 +170,7 @@ func looksLikeData(cell string) bool {
 
 // isDatedRentHeading reports whether a cell names a rent before its first digit: "Weekly rent from 01/04/2027".
 func isDatedRentHeading(cell string) bool {
-	return hasWord(foldedWords(clip(cell[:max(0, strings.IndexFunc(cell, unicode.IsDigit))], maxHeading)), rentWords)
+	return hasWord(foldedWords(spreadsheet.Clip(cell[:max(0, strings.IndexFunc(cell, unicode.IsDigit))], spreadsheet.MaxHeading)), rentWords)
 }
 
 func holdsData(l *spreadsheet.Line) bool { return slices.ContainsFunc(l.Cells, looksLikeData) }
@@ -195,7 +195,7 @@ func (t *Table) readHeader(f *finder, lines []spreadsheet.Line, head int) (body 
 	if upper != nil {
 		width = max(width, len(upper.Cells))
 	}
-	width = min(width, MaxColumns)
+	width = min(width, spreadsheet.MaxColumns)
 	t.Header, t.upper = make([]string, width), make([]string, width)
 	group := ""
 	for i := range width {
@@ -208,10 +208,10 @@ func (t *Table) readHeader(f *finder, lines []spreadsheet.Line, head int) (body 
 			case name == "":
 				name = upper.Cell(i)
 			case written.Fold(group) != written.Fold(name):
-				t.upper[i] = clip(group, maxHeading)
+				t.upper[i] = spreadsheet.Clip(group, spreadsheet.MaxHeading)
 			}
 		}
-		t.Header[i] = clip(strings.Join(strings.Fields(name), " "), maxHeading)
+		t.Header[i] = spreadsheet.Clip(strings.Join(strings.Fields(name), " "), spreadsheet.MaxHeading)
 	}
 	for i, name := range t.Header {
 		if t.upper[i] != "" && f.needsGroup(t.upper[i], name) {
@@ -279,7 +279,7 @@ func groupsHeadings(above, names *spreadsheet.Line) bool {
 
 func (t *Table) leaveOut(l *spreadsheet.Line, why string) {
 	_, first := l.Filled()
-	t.LeftOut = append(t.LeftOut, LeftOut{l.Number, clip(first, MaxCell), why})
+	t.LeftOut = append(t.LeftOut, LeftOut{l.Number, spreadsheet.Clip(first, spreadsheet.MaxCell), why})
 }
 
 // readBody reads the data rows and skips other lines.
@@ -305,11 +305,11 @@ func (t *Table) readBody(f *finder, body []spreadsheet.Line) error {
 			if why := t.noRow(l); why != "" {
 				t.leaveOut(l, why)
 				for i := 0; why == whyUnits && i < len(t.upper); i++ {
-					t.upper[i] = clip(strings.TrimSpace(t.upper[i]+" "+l.Cell(i)), maxHeading)
+					t.upper[i] = spreadsheet.Clip(strings.TrimSpace(t.upper[i]+" "+l.Cell(i)), spreadsheet.MaxHeading)
 				}
 				break
 			}
-			if len(t.Rows) == MaxRows {
+			if len(t.Rows) == spreadsheet.MaxRows {
 				return spreadsheet.TooManyRows()
 			}
 			t.Rows, l.Cells = append(t.Rows, t.row(l)), nil
@@ -335,7 +335,7 @@ func (t *Table) repeats(f *finder, l *spreadsheet.Line, heading []string) (again
 		if c == "" {
 			continue
 		}
-		said := written.Fold(clip(c, maxHeading))
+		said := written.Fold(spreadsheet.Clip(c, spreadsheet.MaxHeading))
 		if said != "" && slices.Contains(heading, said) {
 			known++
 		} else if others++; others*2 > filled || others > 4 || t.HeaderLine == 0 || looksLikeData(c) && known == 0 {
@@ -406,10 +406,10 @@ func (t *Table) row(l *spreadsheet.Line) Row {
 		copy(r.Cells, l.Cells)
 	}
 	for i, c := range r.Cells {
-		if n := utf8.RuneCountInString(c); n > MaxCell {
-			r.Cells[i] = clip(c, MaxCell)
+		if n := utf8.RuneCountInString(c); n > spreadsheet.MaxCell {
+			r.Cells[i] = spreadsheet.Clip(c, spreadsheet.MaxCell)
 			r.Problem = fmt.Sprintf("The %s cell has %d characters, but the limit is %d. "+
-				"Shorten the text, or check for a missing quotation mark.", plural.Ordinal(i+1), n, MaxCell)
+				"Shorten the text, or check for a missing quotation mark.", plural.Ordinal(i+1), n, spreadsheet.MaxCell)
 		}
 		if above := len(t.Rows) - 1; above >= 0 && i < len(t.Rows[above].Cells) && isDitto(c) {
 			r.repeatAbove(&t.Rows[above], i)
@@ -420,7 +420,7 @@ func (t *Table) row(l *spreadsheet.Line) Row {
 
 // isDitto reports whether a cell means "same as above".
 func isDitto(cell string) bool {
-	switch strings.ToLower(clip(cell, 14)) {
+	switch strings.ToLower(spreadsheet.Clip(cell, 14)) {
 	case `"`, `''`, "”", "“", "〃", "ditto", "as above", "same as above":
 		return true
 	}

@@ -14,6 +14,7 @@ import (
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/imports/intake"
+	"settle.example/settle/marketplace/imports/spreadsheet"
 )
 
 const names = "ref;given_name\nA1;Jesús\nA2;Siân\n"
@@ -102,8 +103,8 @@ func TestReadRefuses(t *testing.T) {
 		{"an old workbook", []byte("\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1"), "people.csv is an old Excel file or is protected by a password. Save it as .xlsx or CSV without a password, and try again."},
 		{"a broken workbook", []byte("PK\x03\x04 and no more"), "people.csv is damaged or is not an Excel workbook. Save it as .xlsx or CSV and try again."},
 		{"many columns", []byte(strings.Repeat("a,", 200) + "a\n"), "Line 1 of people.csv has more than 200 columns. Remove the columns you do not need."},
-		{"many rows", []byte("a\n" + strings.Repeat("1\n", intake.MaxRows+1)), "This list has more than 100,000 rows. Split it, or delete any formulas below the last row."},
-		{"many bytes", bytes.Repeat([]byte("a"), intake.MaxBytes+1), "people.csv is larger than 32 MB. Split it into smaller files and import each one separately."},
+		{"many rows", []byte("a\n" + strings.Repeat("1\n", spreadsheet.MaxRows+1)), "This list has more than 100,000 rows. Split it, or delete any formulas below the last row."},
+		{"many bytes", bytes.Repeat([]byte("a"), spreadsheet.MaxBytes+1), "people.csv is larger than 32 MB. Split it into smaller files and import each one separately."},
 	}
 	for _, c := range cases {
 		t.Run(c.name, func(t *testing.T) {
@@ -116,7 +117,7 @@ func TestReadRefuses(t *testing.T) {
 }
 
 func TestReadLongCell(t *testing.T) {
-	table, err := intake.ReadList("x.csv", []byte("a,b\n1,\""+strings.Repeat("é", intake.MaxCell+1)+"\"\n2,3\n"), "", nil)
+	table, err := intake.ReadList("x.csv", []byte("a,b\n1,\""+strings.Repeat("é", spreadsheet.MaxCell+1)+"\"\n2,3\n"), "", nil)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -244,7 +245,7 @@ func fuzzRead(t *testing.T, data []byte) {
 		}
 		return
 	}
-	if len(table.Header) == 0 || len(table.Header) > intake.MaxColumns || len(table.Rows) > intake.MaxRows {
+	if len(table.Header) == 0 || len(table.Header) > spreadsheet.MaxColumns || len(table.Rows) > spreadsheet.MaxRows {
 		t.Fatalf("a table of %d columns and %d rows", len(table.Header), len(table.Rows))
 	}
 	for _, r := range table.Rows {

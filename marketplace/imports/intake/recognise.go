@@ -12,6 +12,7 @@ import (
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/imports"
+	"settle.example/settle/marketplace/imports/spreadsheet"
 	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/volunteers"
 )
@@ -45,7 +46,7 @@ func (p *Plan) recognise(ctx context.Context, store Store, rows []row) ([]row, e
 				same, err = hadName(v, known[i].Arrival, who)
 				return err
 			}))
-			other := OtherName{who.line, short(who.name), short(nameOf(&known[i].Personal))}
+			other := OtherName{who.line, spreadsheet.Short(who.name), spreadsheet.Short(nameOf(&known[i].Personal))}
 			if !same && !slices.Contains(p.OtherNames, other) {
 				p.OtherNames = append(p.OtherNames, other)
 			}

@@ -8,6 +8,7 @@ import (
 	"settle.example/settle/assets"
 	"settle.example/settle/internal/written"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/imports/spreadsheet"
 	"settle.example/settle/marketplace/query"
 	"settle.example/settle/marketplace/region"
 )
@@ -119,11 +120,11 @@ func (r *arrivalReader) site(employer string) string {
 	r.kept = append(r.kept, storedLabel(r.columns, field)+": "+text)
 	outcode, _ := assets.Outcode(cmp.Or(postcodeWithin.FindString(text), text))
 	if _, known := n.ref.Workplace(outcode); known {
-		r.remarks = append(r.remarks, fmt.Sprintf("Settle does not recognise the workplace “%s”, so it will look for rooms near %s.", short(text), outcode))
+		r.remarks = append(r.remarks, fmt.Sprintf("Settle does not recognise the workplace “%s”, so it will look for rooms near %s.", spreadsheet.Short(text), outcode))
 		return outcode
 	}
 	r.remarks = append(r.remarks, fmt.Sprintf("Settle does not recognise the workplace “%s” and has added it to the notes. "+
-		"Add the workplace’s postcode to your list, or ask your coordinator to add the workplace.", short(text)))
+		"Add the workplace’s postcode to your list, or ask your coordinator to add the workplace.", spreadsheet.Short(text)))
 	return ""
 }
 
@@ -131,7 +132,7 @@ func (r *arrivalReader) warnOfGuessedSite(employer, text, code string) {
 	if n := r.o.names; n.isGuess(employer, text, code) {
 		site, _ := n.ref.Site(code)
 		r.warn("Settle has assumed that the workplace “%s” is %s, %s. If that is wrong, add the workplace’s postcode to your list.",
-			short(text), site.Name, site.Postcode)
+			spreadsheet.Short(text), site.Name, site.Postcode)
 	}
 }
 

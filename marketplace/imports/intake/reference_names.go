@@ -9,6 +9,7 @@ import (
 
 	"settle.example/settle/assets"
 	"settle.example/settle/internal/written"
+	"settle.example/settle/marketplace/imports/spreadsheet"
 )
 
 // names find trusts, sites, airports, languages and professions by what people call them.
@@ -94,7 +95,7 @@ func indexNames(ref *assets.Reference) *names {
 }
 
 func (n *names) lookUp(q nameQuery, candidates func(string) []string) (code string, ok bool) {
-	if n.ref == nil || len(q.text) > maxHeading {
+	if n.ref == nil || len(q.text) > spreadsheet.MaxHeading {
 		return "", false
 	}
 	known, ok := n.found.Load(q)
@@ -265,7 +266,7 @@ func listed(text string) []string {
 func titleJob(t *Table, group func(string) (code, label string)) (said string, ok bool) {
 	titles := []string{}
 	for _, l := range t.LeftOut {
-		if l.Line < t.HeaderLine && len(l.Text) <= maxHeading {
+		if l.Line < t.HeaderLine && len(l.Text) <= spreadsheet.MaxHeading {
 			titles = append(titles, l.Text)
 		}
 	}

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"time"
 
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/internal/written"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/imports/spreadsheet"
@@ -60,7 +61,7 @@ func readRentTable(path string, data []byte, sheet string, rates bool) (*rentcap
 	}
 	rates = rates || official.sheet != "" && t.Sheet == official.sheet
 	if len(t.Rows) > maxRentRows {
-		return nil, invalid("%s has more than %s rows. Use a table with one row for each rental area.", t.Name, thousands(maxRentRows))
+		return nil, invalid("%s has more than %s rows. Use a table with one row for each rental area.", t.Name, plural.Number(maxRentRows))
 	}
 	area, amount, err := rentColumns(t, rates)
 	if err != nil {
@@ -72,7 +73,7 @@ func readRentTable(path string, data []byte, sheet string, rates bool) (*rentcap
 		if l.Line < t.HeaderLine {
 			titles += " " + l.Text
 		} else {
-			f.Skipped = append(f.Skipped, fmt.Sprintf("Line %d (“%s”) was left out because it %s.", l.Line, short(l.Text), l.Why))
+			f.Skipped = append(f.Skipped, fmt.Sprintf("Line %d (“%s”) was left out because it %s.", l.Line, spreadsheet.Short(l.Text), l.Why))
 		}
 	}
 	if rates {
@@ -97,7 +98,7 @@ func readRentTable(path string, data []byte, sheet string, rates bool) (*rentcap
 			row.Problem = cmp.Or(row.Problem, "The rental area is missing.")
 		}
 		if !ok || row.Problem != "" {
-			problem := fmt.Sprintf("The rent for %s, “%s”, is not an amount in pounds.", short(row.Cells[area]), short(row.Cells[amount]))
+			problem := fmt.Sprintf("The rent for %s, “%s”, is not an amount in pounds.", spreadsheet.Short(row.Cells[area]), spreadsheet.Short(row.Cells[amount]))
 			f.Skipped = append(f.Skipped, fmt.Sprintf("Line %d: %s", row.Line, cmp.Or(row.Problem, problem)))
 			continue
 		}

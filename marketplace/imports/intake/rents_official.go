@@ -40,7 +40,7 @@ func ReadRents(path, sheet string, rates bool) (*rentcap.File, error) {
 		}
 		return f, err
 	}
-	data, err := io.ReadAll(io.LimitReader(stream, MaxBytes+1))
+	data, err := io.ReadAll(io.LimitReader(stream, spreadsheet.MaxBytes+1))
 	if err != nil {
 		return nil, cannotOpen(path, err)
 	}

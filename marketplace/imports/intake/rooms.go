@@ -11,10 +11,12 @@ import (
 	"strings"
 	"time"
 
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/internal/written"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/imports"
+	"settle.example/settle/marketplace/imports/spreadsheet"
 	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/safety"
 )
@@ -180,7 +182,7 @@ func PlanRooms(ctx context.Context, store Store, t *Table, o RoomOptions) (*Plan
 		text := fmt.Sprintf("Settle has matched %s of these rooms to rooms that are already listed. "+
 			"Settle treats 2 buildings as the same if their postcodes have the same first part. "+
 			"%s If you have already imported this list and it changed the wrong rooms, undo that import first.",
-			thousands(n), howToNameList)
+			plural.Number(n), howToNameList)
 		p.CheckBuilding, p.Remarks = true, append([]Remark{{Text: text}}, p.Remarks...)
 	}
 	blocked.remarks(p)
@@ -276,7 +278,7 @@ func (r *reader) outcode() string {
 	s := r.needed("outcode")
 	out, ok := outcodeIn(s)
 	if !ok && s != "" {
-		r.fail("outcode", "%q is not a postcode. Enter at least the first part, like GU2.", short(s))
+		r.fail("outcode", "%q is not a postcode. Enter at least the first part, like GU2.", spreadsheet.Short(s))
 	}
 	return out
 }
@@ -293,7 +295,7 @@ func (r *reader) cell(outcode string, position func(string) (lat, lon float64, o
 	}
 	if !okLat {
 		r.fail("outcode", "Settle cannot find the location of %s. Check the first part of the postcode, or enter the "+
-			"latitude and longitude.", short(outcode))
+			"latitude and longitude.", spreadsheet.Short(outcode))
 	}
 	return core.Cell{Lat: int32(math.Round(lat * 100)), Lon: int32(math.Round(lon * 100))}
 }
@@ -364,7 +366,7 @@ func (r *reader) supply() core.Supply {
 	}
 	supply, ok := supplyIn(r.text("supply"))
 	if !ok {
-		r.fail("supply", "%q is not a type of accommodation. Enter “home”, “university” or “trust”.", short(r.text("supply")))
+		r.fail("supply", "%q is not a type of accommodation. Enter “home”, “university” or “trust”.", spreadsheet.Short(r.text("supply")))
 	}
 	return supply
 }

@@ -5,6 +5,7 @@ import (
 
 	"settle.example/settle/internal/written"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/imports/spreadsheet"
 )
 
 // These match folded text.
@@ -49,7 +50,7 @@ func (r *reader) bathroom() (kind core.Bathroom, doubts bool) {
 		return kind, false
 	}
 	if !countsBathrooms.MatchString(written.Fold(said)) {
-		r.warn("Settle cannot tell from “%s” whether the bathroom is private or shared. Enter Private or Shared.", short(said))
+		r.warn("Settle cannot tell from “%s” whether the bathroom is private or shared. Enter Private or Shared.", spreadsheet.Short(said))
 	}
 	return kind, takenForPrivate.MatchString(written.Fold(said + " " + bed))
 }

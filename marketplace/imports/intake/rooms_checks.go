@@ -8,6 +8,7 @@ import (
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/imports"
+	"settle.example/settle/marketplace/imports/spreadsheet"
 	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/signup"
 )
@@ -35,7 +36,7 @@ func (r *reader) roomChecks(c *imports.ImportRoom) {
 	if answer := r.text("premises"); answer != "" && c.Facts.Supply == core.SupplyHome {
 		if c.Declared.Premises = r.premises(answer); c.Declared.Premises == core.PremisesUnknown {
 			r.warn("Settle has not recorded the type of home (“%s”). Use Main home, Separate flat, Annexe or Second home.",
-				short(answer))
+				spreadsheet.Short(answer))
 		}
 	}
 	if yes, said := r.plainAnswer("shared_space"); yes {
@@ -130,7 +131,7 @@ func (r *reader) plainAnswer(field string) (yes, said bool) {
 		return false, false
 	}
 	if yes, said = written.YesNo(plainNumber(answer)); !said {
-		r.warn("Settle has not recorded “%s” under “%s”. Enter Yes or No.", short(answer), r.heading(field))
+		r.warn("Settle has not recorded “%s” under “%s”. Enter Yes or No.", spreadsheet.Short(answer), r.heading(field))
 	}
 	return yes, said
 }
@@ -149,7 +150,7 @@ func (r *reader) checkDate(field, exemption string) (on core.Date, exempt bool) 
 			advice += " If it does not apply, enter “" + strings.ToUpper(exemption[:1]) + exemption[1:] + "”."
 		}
 		// The label is not quoted, or one row's notes about several checks would be shown as one.
-		r.warn("Settle has not recorded “%s” in the %s column. %s", short(answer), labelOf(r.columns, field), advice)
+		r.warn("Settle has not recorded “%s” in the %s column. %s", spreadsheet.Short(answer), labelOf(r.columns, field), advice)
 		return 0, false
 	}
 	return m.date(), false

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/imports/spreadsheet"
 	"settle.example/settle/marketplace/rooms"
 )
 
@@ -83,7 +84,7 @@ func (r *reader) commute(key, said, employer string) (core.Commute, bool) {
 	if !ok {
 		if said != "" {
 			r.warn("Settle has left out the travel time “%s”. Enter the time without a car, like “25 minutes by bus”, "+
-				"or enter “Car or taxi only”.", short(said))
+				"or enter “Car or taxi only”.", spreadsheet.Short(said))
 		}
 		return core.Commute{}, false
 	}

@@ -8,6 +8,7 @@ import (
 
 	"settle.example/settle/internal/written"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/imports/spreadsheet"
 )
 
 // roomDateColumns are found only by these exact headings, because a wrong guess would block a room's calendar.
@@ -70,7 +71,7 @@ func (r *reader) offeredNights() (offered core.Range, blocked []core.Range) {
 		return offered, blocked
 	}
 	if offered.To = until; until <= from {
-		r.fail("until", "The room’s end date (“%s”) must be after its start date (“%s”).", short(r.text("until")), short(r.text("from")))
+		r.fail("until", "The room’s end date (“%s”) must be after its start date (“%s”).", spreadsheet.Short(r.text("until")), spreadsheet.Short(r.text("from")))
 	} else if until <= today {
 		r.warn("This room was only offered until %s. Ask the host whether it is still available.", until.Long())
 	}

@@ -10,6 +10,7 @@ import (
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/imports"
+	"settle.example/settle/marketplace/imports/spreadsheet"
 	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/rooms/giveaway"
@@ -101,7 +102,7 @@ func (l *hostList) compareDetails(r *reader, c *imports.ImportRoom, host *member
 	case mayCorrect && !l.stamped && !l.members.invited[host.ID]:
 		r.followUps = append(r.followUps, renaming(host, name))
 	default:
-		r.warn("%s is in Settle as “%s”, and this import cannot change their name. %s", short(name), host.Name, howToRename)
+		r.warn("%s is in Settle as “%s”, and this import cannot change their name. %s", spreadsheet.Short(name), host.Name, howToRename)
 	}
 	switch {
 	case mayCorrect:

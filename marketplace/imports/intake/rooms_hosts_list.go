@@ -12,6 +12,7 @@ import (
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/imports"
 	"settle.example/settle/marketplace/imports/reimport"
+	"settle.example/settle/marketplace/imports/spreadsheet"
 	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/rooms/giveaway"
@@ -128,9 +129,9 @@ func (l *hostList) link(r *reader, c *imports.ImportRoom, source string, offered
 	case host == nil && l.onePass && !l.members.mayAdd && email != "" && badEmail == nil:
 		c.Email, c.Phone, c.HostName = email, r.phone(), name
 		c.HostVolunteers = l.offered(r.row).Has(core.RoleVolunteer)
-		r.warn("Saving this room gives your coordinator a task to add %s as its host. You do not need to forward the email.", short(name))
+		r.warn("Saving this room gives your coordinator a task to add %s as its host. You do not need to forward the email.", spreadsheet.Short(name))
 		if c.HostVolunteers {
-			r.warn("After %s has been added, paste the email again to save their other help.", short(name))
+			r.warn("After %s has been added, paste the email again to save their other help.", spreadsheet.Short(name))
 		}
 	case host == nil && !expected && (l.onePass || l.signUps && badEmail != nil): // the corrected row would add a second room
 		r.fail("email", "Settle could not add the host, so it cannot add their room. "+
@@ -326,7 +327,7 @@ func (r *reader) refuseOthersEmail(name, email string, members *memberIndex, exp
 	if owner == "" || wordsOf(name) == "" || mayBeOnePerson(owner, name) {
 		return false
 	}
-	r.fail("email", othersEmail, short(owner), short(name))
+	r.fail("email", othersEmail, spreadsheet.Short(owner), spreadsheet.Short(name))
 	return true
 }
 

@@ -11,6 +11,7 @@ import (
 
 	"settle.example/settle/internal/written"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/imports/spreadsheet"
 	"settle.example/settle/marketplace/rooms"
 )
 
@@ -183,7 +184,7 @@ func (r *reader) householdNotes() (n rooms.HouseholdNotes) {
 		n.Residents = said
 	default:
 		r.warn("Settle has left out who lives in this home, because “%s” may include a name. "+
-			"Use words like “A woman and her teenage son”, or add it to the listing later.", short(said))
+			"Use words like “A woman and her teenage son”, or add it to the listing later.", spreadsheet.Short(said))
 	}
 	from, _ := r.datesInWords()
 	if when := r.publicWords("when_free"); when != "" && from.IsZero() && !alwaysFree.MatchString(written.Fold(when)) {
@@ -207,7 +208,7 @@ func (r *reader) pets() string {
 	}
 	pets := rooms.PublishablePets(said)
 	if pets == "" || utf8.RuneCountInString(pets) > core.MaxName {
-		r.warn("Settle cannot tell which pets “%s” means. Add them to the listing after the import.", short(said))
+		r.warn("Settle cannot tell which pets “%s” means. Add them to the listing after the import.", spreadsheet.Short(said))
 		return ""
 	}
 	return pets

@@ -9,6 +9,7 @@ import (
 
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/imports"
 	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/rooms/giveaway"
@@ -127,7 +128,7 @@ func (w *withholder) replaceTitle(r *row) {
 	}
 	isHome := c.Facts.Supply == core.SupplyHome
 	shown, _ := giveaway.Hide(stored.Title, isHome, r.home, giveaway.Known{Address: c.Address})
-	if shown == "" || strings.Contains(shown, giveaway.Removed) {
+	if shown == "" || strings.Contains(shown, guests.RemovedMark) {
 		c.Words.Title = w.generalTitle(c)
 		p.withheld[r.source.Line] += " The room gets a general title, and your lists can still use the original."
 	}

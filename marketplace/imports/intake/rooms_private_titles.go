@@ -10,8 +10,10 @@ import (
 	"settle.example/settle/internal/written"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/imports"
 	"settle.example/settle/marketplace/imports/reimport"
+	"settle.example/settle/marketplace/imports/spreadsheet"
 	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/rooms/giveaway"
 )
@@ -75,7 +77,7 @@ func (p *Plan) findByTitles(ctx context.Context, store Store, rows []row) ([]row
 	return slices.DeleteFunc(rows, func(r row) bool {
 		unclear := r.titled != nil && r.titled.unclear
 		if unclear {
-			p.reject(r.source, "title", core.Invalid, fmt.Sprintf(cannotTellApart, short(r.titled.title)))
+			p.reject(r.source, "title", core.Invalid, fmt.Sprintf(cannotTellApart, spreadsheet.Short(r.titled.title)))
 		}
 		return unclear
 	}), nil
@@ -185,7 +187,7 @@ func (m *titleMatch) leavesRoomOver(t *titledRow) bool {
 		return false
 	}
 	return slices.ContainsFunc(t.rooms, func(r *rooms.RoomRow) bool {
-		isUnnamed := t.wasDropped() || strings.Contains(r.Title, giveaway.Removed)
+		isUnnamed := t.wasDropped() || strings.Contains(r.Title, guests.RemovedMark)
 		isFree := !m.taken[r.Room] && r.State != core.RoomRetired
 		return isUnnamed && isFree && !m.isElsewhere(t, r)
 	})

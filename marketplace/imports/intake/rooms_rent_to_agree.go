@@ -7,6 +7,7 @@ import (
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/imports"
+	"settle.example/settle/marketplace/imports/spreadsheet"
 )
 
 // AskDraft is the field of Answers.All that says whether a host's room is saved as a draft if its rent is missing,
@@ -61,7 +62,7 @@ func (p *Plan) noteDrafts(hosts map[int]string) {
 			continue
 		}
 		p.caution("You need to agree a rent with %s. Until then, their room is a draft and cannot be booked. "+
-			"A task on the Home page will remind you.", short(hosts[p.rows[i].Line]))
+			"A task on the Home page will remind you.", spreadsheet.Short(hosts[p.rows[i].Line]))
 		if p.Reading.all[AskDraft] != "" {
 			p.ask(AskDraft)
 		}

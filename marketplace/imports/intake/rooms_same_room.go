@@ -9,6 +9,7 @@ import (
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/imports"
+	"settle.example/settle/marketplace/imports/spreadsheet"
 	"settle.example/settle/marketplace/rooms"
 )
 
@@ -51,7 +52,7 @@ func (p *Plan) askIfSameRooms(ctx context.Context, store Store, rows []row) ([]r
 			continue
 		}
 		room := l.rooms[i]
-		other := OtherRoom{r.source.Line, short(cmp.Or(c.PrivateTitle, c.Title())), short(cmp.Or(room.PrivateTitle, room.Title))}
+		other := OtherRoom{r.source.Line, spreadsheet.Short(cmp.Or(c.PrivateTitle, c.Title())), spreadsheet.Short(cmp.Or(room.PrivateTitle, room.Title))}
 		answer := cmp.Or(p.Reading.all[other.Field()], p.Reading.all[AskSameRoom])
 		p.OtherRooms = append(p.OtherRooms, other)
 		switch answer {

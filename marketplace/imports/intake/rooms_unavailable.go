@@ -7,6 +7,7 @@ import (
 
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/imports/spreadsheet"
 )
 
 // unavailable is the dates on which rooms are not free, by their references.
@@ -60,7 +61,7 @@ func (r *reader) nightsTaken() (dates core.Range) {
 		dates.To++
 	}
 	if r.reason == "" && !dates.Valid() {
-		r.fail("to", "The end date (“%s”) must be 1 to 1,200 nights after the start date (“%s”).", short(r.text(end)), short(r.text("from")))
+		r.fail("to", "The end date (“%s”) must be 1 to 1,200 nights after the start date (“%s”).", spreadsheet.Short(r.text(end)), spreadsheet.Short(r.text("from")))
 	}
 	return dates
 }
@@ -92,7 +93,7 @@ func (u *unavailable) remarks(p *Plan) {
 	for ref, ranges := range u.ranges {
 		switch {
 		case !there[ref]:
-			strangers = append(strangers, short(ref))
+			strangers = append(strangers, spreadsheet.Short(ref))
 		case !taken[ref]:
 			left, rooms = left+len(ranges), rooms+1
 		}

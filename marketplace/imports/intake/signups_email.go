@@ -3,6 +3,7 @@ package intake
 import (
 	"slices"
 
+	"settle.example/settle/marketplace/imports/spreadsheet"
 	"settle.example/settle/marketplace/signup"
 )
 
@@ -22,7 +23,7 @@ func (t *Table) readEmails(text string, columns []Column) error {
 	t.offers = map[int]signup.Row{}
 	for _, offer := range answers.Rows {
 		row := Row{Line: offer.Line, Cells: offer.Cells}
-		if slices.ContainsFunc(row.Cells, func(cell string) bool { return clip(cell, MaxCell) != cell }) {
+		if slices.ContainsFunc(row.Cells, func(cell string) bool { return spreadsheet.Clip(cell, spreadsheet.MaxCell) != cell }) {
 			row.Problem = "One of the answers in this offer is too long. Shorten it and try again."
 		}
 		t.Rows = append(t.Rows, row)

@@ -13,6 +13,7 @@ import (
 
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/imports/spreadsheet"
 	"settle.example/settle/marketplace/rooms/photo"
 	"settle.example/settle/marketplace/signup"
 )
@@ -79,7 +80,7 @@ func readEmailFile(path string) ([]byte, error) {
 		return nil, err
 	}
 	defer func() { _ = f.Close() }() // it was only read
-	return io.ReadAll(io.LimitReader(f, MaxBytes))
+	return io.ReadAll(io.LimitReader(f, spreadsheet.MaxBytes))
 }
 
 func (s *PhotoSet) addEmail(ctx context.Context, t *Table, email []byte) {

@@ -73,7 +73,7 @@ func PlanStays(ctx context.Context, store Store, t *Table, m Mapping, a Answers,
 			p.reliesOn(r.Stay.Stay)
 			continue
 		case r.Stay.Nights.To > l.today:
-			next.about, next.advice = r.booking, " This row is for “"+short(r.Place)+"”."
+			next.about, next.advice = r.booking, " This row is for “"+spreadsheet.Short(r.Place)+"”."
 			bookings = append(bookings, next)
 		default:
 			finished = append(finished, next)
@@ -226,7 +226,7 @@ func (r *stayRow) parse(org string, o *RoomOptions) {
 }
 
 func (r *stayRow) parseGuests() {
-	all := betweenGuests.Split(r.text("name"), MaxColumns)
+	all := betweenGuests.Split(r.text("name"), spreadsheet.MaxColumns)
 	for _, name := range all {
 		var g imports.StayGuest
 		switch {
@@ -238,11 +238,11 @@ func (r *stayRow) parseGuests() {
 		default:
 			g.Given, g.Family = written.Person(name)
 			name = g.Given + " " + g.Family
-			r.warn("Settle has read “%s” as guests who shared a room. Each night counts once.", short(r.text("name")))
+			r.warn("Settle has read “%s” as guests who shared a room. Each night counts once.", spreadsheet.Short(r.text("name")))
 		}
 		if name = strings.TrimSpace(name); name == "" || isPlaceholder(name) {
 			if said := r.text("name"); said != "" {
-				r.fail("name", "Settle cannot read %q as a name. Enter only the guest’s name, without other symbols.", short(said))
+				r.fail("name", "Settle cannot read %q as a name. Enter only the guest’s name, without other symbols.", spreadsheet.Short(said))
 			}
 			r.fail("name", "The guest’s name is missing. Enter a name or a code that is different for each guest.")
 		}
@@ -256,7 +256,7 @@ func (r *stayRow) parseNights() {
 			continue
 		}
 		if m, _ := r.moment(key, r.recently()); m.yearless { // a list of stays can cover many years
-			r.fail(key, "The date “%s” does not include a year. Enter a date like 18 July 2022.", short(r.text(key)))
+			r.fail(key, "The date “%s” does not include a year. Enter a date like 18 July 2022.", spreadsheet.Short(r.text(key)))
 		}
 	}
 	r.Stay.Nights = r.nightsTaken()
@@ -282,15 +282,15 @@ func (r *stayRow) parseRent() {
 	case noRent.MatchString(said), ok && pence == 0:
 	case bare && forWholeStay.MatchString(said), noPeriod && r.read.all[AskRentPeriod] == oneStay:
 		if format.foreign || format.pence || r.text(field+":currency") != "" && !strings.Contains(said, "£") {
-			r.fail(field, "“%s” may not be in pounds. Enter the amount in pounds in a “Total rent” column.", short(said))
+			r.fail(field, "“%s” may not be in pounds. Enter the amount in pounds in a “Total rent” column.", spreadsheet.Short(said))
 		}
 		r.Stay.Total = core.Pence(pence)
-		r.warn("Settle has read “%s” as the rent for the whole stay.", short(said))
+		r.warn("Settle has read “%s” as the rent for the whole stay.", spreadsheet.Short(said))
 	case field == "rent_week":
 		r.Stay.Week, _ = r.money(field)
 		r.noPeriod = noPeriod
 	case !ok || unit != written.Unsaid || format.foreign || format.pence || periodIn(r.heading(field)).unit != written.Unsaid:
-		r.fail(field, "In the “Total rent” column, “%s” is not an amount in pounds for the whole stay. Enter an amount like £420.", short(said))
+		r.fail(field, "In the “Total rent” column, “%s” is not an amount in pounds for the whole stay. Enter an amount like £420.", spreadsheet.Short(said))
 	default:
 		r.Stay.Total = core.Pence(pence)
 	}

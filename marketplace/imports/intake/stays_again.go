@@ -7,6 +7,7 @@ import (
 
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/imports"
+	"settle.example/settle/marketplace/imports/spreadsheet"
 )
 
 // A list only replaces its own stays, when a row corrects or cancels one and the user agrees. A missing row removes nothing.
@@ -25,7 +26,7 @@ func (l *stayList) offer(r *stayRow, was string, id core.ID) bool {
 	l.plan.ask(AskReplace)
 	switch r.read.all[AskReplace] {
 	case "":
-		l.plan.caution("Choose whether line %d (“%s”) %s the %s, which you imported earlier.", r.row.Line, short(r.fullName()), verb, was)
+		l.plan.caution("Choose whether line %d (“%s”) %s the %s, which you imported earlier.", r.row.Line, spreadsheet.Short(r.fullName()), verb, was)
 	case "yes":
 		what := fmt.Sprintf("This row %s the %s.", verb, was)
 		r.change = Change{Line: r.row.Line, Subject: id, Name: r.fullName(), What: []string{what}}

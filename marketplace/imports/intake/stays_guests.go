@@ -7,6 +7,7 @@ import (
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/imports/reimport"
+	"settle.example/settle/marketplace/imports/spreadsheet"
 )
 
 // identifies compares two people of one name by email address, or else by reference. known is false if it cannot.
@@ -39,7 +40,7 @@ func (l *stayList) findGuests(r *stayRow) {
 	for i := range r.Guests {
 		g := &r.Guests[i]
 		personal := core.Personal{Given: g.Given, Family: g.Family, Email: g.Email, Reference: g.Reference}
-		who, name := personOf(&personal, f.Org, core.InstantOf(f.Nights.From.Time()), [16]byte{}), short(nameOf(&personal))
+		who, name := personOf(&personal, f.Org, core.InstantOf(f.Nights.From.Time()), [16]byte{}), spreadsheet.Short(nameOf(&personal))
 		g.Key = l.idFor(l.tellApart(r.names[i], who), f)
 		_, found := d.nearest(&who)
 		switch {

@@ -16,6 +16,7 @@ import (
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/imports"
+	"settle.example/settle/marketplace/imports/spreadsheet"
 	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/rooms"
 )
@@ -259,16 +260,16 @@ func (l *stayList) findRoom(r *stayRow) error {
 	case len(found) == 1:
 		r.useRoom(found[0])
 	case f.Nights.To > l.today && len(found) > 1:
-		r.fail("room", "%d rooms match “%s”. Add a “Room” column with the room’s title or reference.", len(found), short(r.Place))
+		r.fail("room", "%d rooms match “%s”. Add a “Room” column with the room’s title or reference.", len(found), spreadsheet.Short(r.Place))
 	case f.Nights.To > l.today:
 		r.fail("room", "This stay has not finished, so it needs a listed room. Settle cannot find one for “%s”. "+
-			"Check the host, room and postcode, or import the hosts and rooms first.%s", short(r.Place), l.likelyHost(r.text("host_name")))
+			"Check the host, room and postcode, or import the hosts and rooms first.%s", spreadsheet.Short(r.Place), l.likelyHost(r.text("host_name")))
 	case member == nil && len(l.hosts[host]) > 0:
-		r.warn("Settle cannot tell which member “%s” is, so the stay has no host. Add or check the host’s email address.", short(r.Place))
+		r.warn("Settle cannot tell which member “%s” is, so the stay has no host. Add or check the host’s email address.", spreadsheet.Short(r.Place))
 	case member == nil && host != "":
 		r.warn("The host “%s” is not a member, so Settle counts the stay without their name. "+
 			"To keep the name, import your hosts and then import this list again.%s",
-			short(r.text("host_name")), l.likelyHost(r.text("host_name")))
+			spreadsheet.Short(r.text("host_name")), l.likelyHost(r.text("host_name")))
 	}
 	return nil
 }

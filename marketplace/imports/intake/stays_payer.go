@@ -8,6 +8,7 @@ import (
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/imports/spreadsheet"
 	"settle.example/settle/marketplace/payment"
 )
 
@@ -27,7 +28,7 @@ func (r *arrivalReader) readPayer() {
 	terms := core.PaymentTerms{Payer: payerIn(said)}
 	if terms.Payer == core.PayerUnset {
 		if said != "" {
-			r.warn(unknownPayer, short(said))
+			r.warn(unknownPayer, spreadsheet.Short(said))
 		}
 		return
 	}
@@ -63,7 +64,7 @@ func (l *stayList) choosePayer(r *stayRow) {
 	}
 	payer := payerIn(said)
 	if payer == core.PayerUnset {
-		r.warn(unknownPayer, short(said))
+		r.warn(unknownPayer, spreadsheet.Short(said))
 		return
 	}
 	r.Payer = payer

@@ -5,6 +5,7 @@ import (
 
 	"settle.example/settle/internal/written"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/imports/spreadsheet"
 )
 
 // rentRange holds weekly rents, with both its ends.
@@ -63,5 +64,5 @@ func (l *stayList) checkRentPeriod(r *stayRow) {
 		return
 	}
 	r.fail("rent_week", "It is not clear whether “%s” is for a week or for the whole stay. "+
-		"Choose the rent period, or change the column’s heading to “Weekly rent” or “Total rent”.", short(r.text("rent_week")))
+		"Choose the rent period, or change the column’s heading to “Weekly rent” or “Total rent”.", spreadsheet.Short(r.text("rent_week")))
 }

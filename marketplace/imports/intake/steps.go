@@ -12,6 +12,7 @@ import (
 	"settle.example/settle/internal/written"
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/imports/spreadsheet"
 )
 
 // stepColumns is the columns of a journey's steps, in the order in which they are written.
@@ -183,7 +184,7 @@ func (r *stepReader) step() (s arrivals.JourneyStep, err error) {
 	if text := cell("private"); text != "" {
 		var ok bool
 		if s.Private, ok = written.YesNo(text); !ok {
-			return s, invalid("Settle cannot tell from “%s” whether the step is private. Enter “yes” or “no”.", short(text))
+			return s, invalid("Settle cannot tell from “%s” whether the step is private. Enter “yes” or “no”.", spreadsheet.Short(text))
 		}
 	}
 	switch word := written.Fold(cell("in_template")); word {
@@ -194,7 +195,7 @@ func (r *stepReader) step() (s arrivals.JourneyStep, err error) {
 	default:
 		on, ok := written.YesNo(word)
 		if !ok {
-			return s, invalid("Settle cannot tell from “%s” whether to include the step. Enter “on” or “off”.", short(word))
+			return s, invalid("Settle cannot tell from “%s” whether to include the step. Enter “on” or “off”.", spreadsheet.Short(word))
 		}
 		s.Off = !on
 	}
@@ -209,7 +210,7 @@ func (r *stepReader) groups(cell string) (codes []string, err error) {
 		})
 		if i < 0 {
 			return nil, invalid("“%s” is not a staff group. Enter groups like “nurse;midwife”, or leave the cell empty if "+
-				"the step is for everyone.", short(name))
+				"the step is for everyone.", spreadsheet.Short(name))
 		}
 		codes = append(codes, known[i].Code)
 	}

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"settle.example/settle/internal/written"
+	"settle.example/settle/marketplace/imports/spreadsheet"
 )
 
 var (
@@ -46,8 +47,8 @@ func (r *stepReader) due(cell, countedFrom string) (days int, from string, err e
 	m := dueCell.FindStringSubmatch(unitFirst.ReplaceAllString(strings.ToLower(cell), "$2 $1"))
 	if m == nil {
 		problem := "The due day is missing."
-		if short(cell) != "" {
-			problem = "Settle cannot read the due day “" + short(cell) + "”."
+		if spreadsheet.Short(cell) != "" {
+			problem = "Settle cannot read the due day “" + spreadsheet.Short(cell) + "”."
 		}
 		return 0, "", invalid("%s Enter a number of days, like 5 for 5 days after or -14 for 2 weeks before.", problem)
 	}
@@ -66,11 +67,11 @@ func (r *stepReader) due(cell, countedFrom string) (days int, from string, err e
 	if err != nil || !known || count != math.Trunc(count) && unit <= written.Night {
 		return 0, "", invalid("Settle cannot read “%s” in the “%s” column as calendar days, weeks or months. "+
 			"Enter a period like 5 days or 6 weeks.",
-			short(cell), r.heading("due_day"))
+			spreadsheet.Short(cell), r.heading("due_day"))
 	}
 	days = int(math.Round(count * cmp.Or(map[written.Unit]float64{written.Week: 7, written.Month: 365.0 / 12, written.Year: 365}[unit], 1)))
 	if unit == written.Month {
-		r.warn("Settle has converted “%s” to %d days.", short(cell), days)
+		r.warn("Settle has converted “%s” to %d days.", spreadsheet.Short(cell), days)
 	}
 	ownWay, ownFrom := directionIn(m[4])
 	columnWay, _ := directionIn(written.Fold(r.text("due_day:direction")))

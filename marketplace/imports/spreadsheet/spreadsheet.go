@@ -2,7 +2,7 @@ package spreadsheet
 
 import "settle.example/settle/marketplace/core"
 
-// Bounds on a file.
+// Bounds on a file. A cell that is too long refuses its row; everything else refuses the file.
 const (
 	MaxBytes   = 32 << 20
 	MaxRows    = 100_000

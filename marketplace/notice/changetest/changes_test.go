@@ -249,7 +249,8 @@ func (w *world) readPack(s stage) (named, outOfDate bool) {
 	return strings.Contains(fmt.Sprint(p.Document()), wanted), changed != ""
 }
 
-var decideMethod = regexp.MustCompile(`(?m)^func \((?:\w+ )?\*?(\w+)(?:\[.*\])?\) Decide\(`)
+// decideMethod requires a list of results, which leaves out BatchView.Decide.
+var decideMethod = regexp.MustCompile(`(?m)^func \((?:\w+ )?\*?(\w+)(?:\[.*\])?\) Decide\([^)]*\) \(`)
 
 func TestEveryCommandHasARow(t *testing.T) {
 	listed := map[string]int{}

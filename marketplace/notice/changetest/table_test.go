@@ -285,46 +285,44 @@ var expiries = []row{
 
 // noRow lists the other commands, by the reason.
 var noRow = map[string]string{
-	"it adds something that no arrangement relies on yet": `marketplace.RecordArrival marketplace.RecordColleague
-		marketplace.AddHome marketplace.ListRoom marketplace.MakeOffer marketplace.InvitePerson marketplace.AddAwaitedHost
-		marketplace.AddAwaitedVolunteer roomoffer.Offer roomoffer.Send listroom.newRoom listroom.addHost reply.SupportRequest
-		marketplace.AddVolunteer namedhelp.Note namedhelp.Add`,
-	"it acts on a booking itself, which TestBusyWeeks covers": `marketplace.RequestBooking marketplace.AcceptBooking
-		marketplace.ConfirmBooking marketplace.DraftBooking marketplace.CallHosts marketplace.StopCalls marketplace.AdvanceCalls
-		marketplace.WithdrawBooking marketplace.DeclineBooking marketplace.ReleaseBooking marketplace.CancelBooking
-		marketplace.ProposeChange marketplace.AnswerChange marketplace.MarkArrived marketplace.MarkNoShow marketplace.MarkLeft
-		marketplace.MoveBooking marketplace.UndoArrival marketplace.UndoDeparture marketplace.NoteStay marketplace.ImportStay
-		marketplace.RemoveGuest marketplace.RestoreGuest marketplace.AddGuest marketplace.KeepRoom marketplace.CountAdults
-		marketplace.AcceptExpired marketplace.BookOwnRoom marketplace.CorrectBooking payment.Set safety.RecordChoice
-		movedin.Stayed movedin.Never marketplace.BookByPhone marketplace.BookCurrentStay marketplace.MisfileRightToRent`,
-	"it acts on a match itself, which TestBusyWeeks covers": `namedhelp.Match marketplace.AskVolunteer marketplace.AcceptPairing
-		marketplace.AnswerPairing marketplace.TakeBackPairing marketplace.FinishPairing marketplace.ReopenPairing
-		marketplace.StillGo marketplace.KeepVolunteer marketplace.GivePhone match.AskInTurn match.StopSearch match.Advance waiting.Replace
+	"it adds something that no arrangement relies on yet": `arrivals.RecordArrival arrivals.RecordColleague rooms.AddHome
+		rooms.ListRoom volunteers.MakeOffer members.InvitePerson imports.AddAwaitedHost imports.AddAwaitedVolunteer offering.Offer
+		offering.Send listroom.newRoom listroom.addHost reply.SupportRequest imports.AddVolunteer match.NoteHelper match.AddHelper`,
+	"it acts on a booking itself, which TestBusyWeeks covers": `bookings.RequestBooking bookings.AcceptBooking
+		bookings.ConfirmBooking bookings.DraftBooking bookings.CallHosts bookings.StopCalls bookings.AdvanceCalls
+		bookings.WithdrawBooking bookings.DeclineBooking bookings.ReleaseBooking bookings.CancelBooking bookings.ProposeChange
+		bookings.AnswerChange bookings.MarkArrived bookings.MarkNoShow bookings.MarkLeft bookings.MoveBooking bookings.UndoArrival
+		bookings.UndoDeparture bookings.NoteStay imports.ImportStay bookings.RemoveGuest bookings.RestoreGuest bookings.AddGuest
+		bookings.KeepRoom bookings.CountAdults bookings.AcceptExpired bookings.BookOwnRoom bookings.CorrectBooking payment.Set
+		safety.RecordChoice probable.Stayed probable.Never bookings.BookByPhone bookings.BookCurrentStay bookings.MisfileRightToRent`,
+	"it acts on a match itself, which TestBusyWeeks covers": `match.ConfirmHelper volunteers.AskVolunteer volunteers.AcceptPairing
+		volunteers.AnswerPairing volunteers.TakeBackPairing volunteers.FinishPairing volunteers.ReopenPairing volunteers.StillGo
+		volunteers.KeepVolunteer volunteers.GivePhone match.AskInTurn match.StopSearch match.Advance waiting.Replace
 		matching.afterMatch`,
-	"it is a message, a note or a photo": `marketplace.RecordMessage marketplace.FollowUpMessage marketplace.RecordAnswers
-		safety.FollowUpHost safety.FollowUpGuest safety.MisfileAnswers
-		marketplace.TickStep marketplace.RecordNoAnswer marketplace.WriteLetter marketplace.SealLetter marketplace.LogContact
-		marketplace.NoteWishToMove marketplace.RecordUnanswered marketplace.RecordNotices marketplace.AddPhoto waiting.Want waiting.Withdraw
-		marketplace.RemovePhoto reply.saveMessage marketplace.EraseLetter diary.Add diary.MarkDone diary.PutOff diary.HandOver diary.Erase giveaway.Remove`,
-	"it follows up an incident, and neither stops nor resumes placements": `safety.AddNote safety.TakeIncident
-		safety.CloseIncident safety.ReopenIncident`,
+	"it is a message, a note or a photo": `arrivals.RecordMessage arrivals.FollowUpMessage arrivals.RecordAnswers
+		safety.FollowUpHost safety.FollowUpGuest safety.MisfileAnswers arrivals.TickStep arrivals.RecordNoAnswer bookings.WriteLetter
+		members.SealLetter volunteers.LogContact volunteers.NoteWishToMove bookings.RecordUnanswered bookings.RecordNotices
+		rooms.AddPhoto waiting.Want waiting.Withdraw rooms.RemovePhoto reply.saveMessage members.EraseLetter diary.Add diary.MarkDone
+		diary.PutOff diary.HandOver diary.Erase giveaway.Remove`,
+	"it follows up an incident, and neither stops nor resumes placements": `safety.AddNote safety.TakeIncident safety.CloseIncident
+		safety.ReopenIncident`,
 	"it closes one incident, and reports another as safety.Report does": "safety.CorrectIncident",
-	"it is about who can read something, or has read it": `marketplace.PassOnJourney marketplace.ShareConfidences
-		marketplace.ReadMessages safety.ShareIncident accesslog.MarkRead accesslog.Export intake.laterAnswers payment.List`,
-	"it records a payment, and changes no stay":        "payment.markPaid payment.markPayee payment.paidOutside rentpaid.MarkNet",
-	"it is refused while a guest relies on the person": "marketplace.ErasePerson",
-	"it is part of a command that has a row": `marketplace.Batch marketplace.ClaimRoom safety.guarded safety.CarryChecks
-		safety.ReturnChecks safety.CarryVisit membermerge.decided leaver.nameSuccessor leaver.passPledge marketplace.SayIfMoved`,
+	"it is about who can read something, or has read it": `arrivals.PassOnJourney arrivals.ShareConfidences bookings.ReadMessages
+		safety.ShareIncident accesslog.MarkRead accesslog.Export intake.laterAnswers payment.List`,
+	"it records a payment, and changes no stay":        "payment.markPaid payment.markPayee payment.paidOutside payment.MarkNet",
+	"it is refused while a guest relies on the person": "amend.ErasePerson",
+	"it is part of a command that has a row": `command.Batch rooms.ClaimRoom safety.guarded safety.CarryChecks safety.ReturnChecks
+		safety.CarryVisit merge.decided leaver.nameSuccessor leaver.passPledge rooms.SayIfMoved`,
 	"it writes what commands with a row write": `demo.changeDays listroom.changeInHome intake.noted intake.watched reimport.Undo
-		marketplace.TakeBack marketplace.undoDates region.moveToArea membermerge.KeepListing match.RemoveColleague resident.Start
-		marketplace.RecordMove`,
-	"it writes nothing of its own": `demo.failed marketplace.Preview intake.memberLists intake.inspection markettest.looking
-		markettest.deciding resident.RefuseExpired rentpaid.CheckAndExport rentpaid.ViewBooking`,
-	"it is about an organisation or a region": `marketplace.SetRetention marketplace.NameGuardian speakup.Details
-		marketplace.RecordOrganisation marketplace.SetWords marketplace.SetJourney marketplace.ChooseSteps
-		marketplace.SetMailDomains payment.SetDefault assess.SaveAnswers assess.SaveFigures assess.MakePledge assess.ChangePledge
-		directory.Save directory.TakeBack directory.EraseHistory region.SetArea region.AddEmployer region.ConfirmAreas
-		marketplace.FixBlocks region.SaveWorkplace rents.Proposal rents.Shortfall rents.CapHomesOnly`,
-	"it is about the network": `marketplace.NameNode marketplace.WithdrawInvitation marketplace.ChooseInvitee
-		marketplace.WriteAgain marketplace.PlaceNode sqlite.noteCall safety.ConfirmComputers`,
+		imports.TakeBack rooms.undoDates region.moveToArea merge.KeepListing match.RemoveColleague arrivals.SetFirstWorkingDay
+		rooms.RecordMove`,
+	"it writes nothing of its own": `demo.failed command.Preview intake.memberLists intake.inspection markettest.looking
+		markettest.deciding arrivals.RefuseExpired payment.CheckAndExport payment.ViewBooking`,
+	"it is about an organisation or a region": `amend.SetRetention members.NameGuardian speakup.Details members.RecordOrganisation
+		pack.SetWords arrivals.SetJourney arrivals.ChooseSteps members.SetMailDomains payment.SetDefault progress.SaveAnswers
+		progress.SaveFigures progress.MakePledge progress.ChangePledge directory.Save directory.TakeBack directory.EraseHistory
+		region.SetArea region.AddEmployer region.ConfirmAreas nights.FixBlocks region.SaveWorkplace rentcap.Proposal rentcap.Shortfall
+		rentcap.CapHomesOnly`,
+	"it is about the network": `members.NameNode members.WithdrawInvitation members.ChooseInvitee amend.WriteAgain members.PlaceNode
+		sqlite.noteCall sqlite.versionNews safety.ConfirmComputers`,
 }

@@ -6,12 +6,13 @@ import (
 	"strings"
 	"unicode"
 
+	"settle.example/settle/internal/mailfile"
 	"settle.example/settle/internal/written"
 )
 
 var (
 	// earlierEmail starts a quotation that has no marks and runs to the end, as in Outlook.
-	earlierEmail = spaced(`\A(-+\s*(original|forwarded) message\s*-+$|\*?from:\*?\s*[^\d\s].*\n\s*(.*\n\s*)?\*?(sent|date):)`)
+	earlierEmail = mailfile.Spaced(`\A(-+\s*(original|forwarded) message\s*-+$|\*?from:\*?\s*[^\d\s].*\n\s*(.*\n\s*)?\*?(sent|date):)`)
 	headerField  = regexp.MustCompile(`(?i)^\*?(from|sent|date|to|cc|reply-to|importance|subject):\*?(.*)`)
 	// onlyInHeaders tells a quotation from a journey, which can also have From, To and Date.
 	onlyInHeaders = regexp.MustCompile(`(?im)\A-|@|^\*?(sent|subject):`)

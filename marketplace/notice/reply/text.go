@@ -23,8 +23,6 @@ func oneLine(text string, most int) string {
 	return strings.Join(words, " ")
 }
 
-var spaced = mailfile.Spaced
-
 var (
 	aboutEmail = regexp.MustCompile(`(?i)mail|message|recipient`)
 	aboutMe    = regexp.MustCompile(`\bI\b|(?i:\b(me|my)\b)`)

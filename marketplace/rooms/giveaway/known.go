@@ -9,6 +9,7 @@ import (
 	"settle.example/settle/internal/written"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/rooms"
 )
 
@@ -117,7 +118,7 @@ func (p phrase) hide(text string, found []string) (string, []string) {
 		if strings.Contains(detail, "(") && strings.HasPrefix(text[first.from:], detail+")") {
 			detail += ")"
 		}
-		out.WriteString(text[done:first.from] + Removed)
+		out.WriteString(text[done:first.from] + guests.RemovedMark)
 		done, found = first.from+len(detail), append(found, detail)
 	}
 	return out.String() + text[done:], found

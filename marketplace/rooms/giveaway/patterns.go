@@ -8,9 +8,6 @@ import (
 	"settle.example/settle/marketplace/guests"
 )
 
-// Removed replaces each detail.
-const Removed = guests.RemovedMark
-
 const (
 	roads = `road|rd|street|avenue|ave|lane|crescent|mews|grove`
 	// These are also everyday words, so they need a name with a capital, or "at" before the number.
@@ -104,7 +101,7 @@ func hidePatterns(text string, isHome bool) (rest string, found []string) {
 			continue
 		}
 		if detail := detailAt(text, i, isHome); detail != "" {
-			out.WriteString(text[done:i] + Removed)
+			out.WriteString(text[done:i] + guests.RemovedMark)
 			done, found = i+len(detail), append(found, detail)
 		}
 	}

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
+	"settle.example/settle/marketplace/guests"
 )
 
 // Each line of the file has its private details in braces.
@@ -17,7 +18,7 @@ func TestDescriptions(t *testing.T) {
 	for line := range strings.Lines(string(file)) {
 		got, _ := Hide(strings.NewReplacer("{", "", "}", "").Replace(line), true)
 		_, left := Hide(got, true)
-		if got != private.ReplaceAllString(line, Removed) || left != nil {
+		if got != private.ReplaceAllString(line, guests.RemovedMark) || left != nil {
 			t.Errorf("%q became %q", line, got)
 		}
 	}

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"settle.example/settle/internal/written"
+	"settle.example/settle/marketplace/guests"
 )
 
 var (
@@ -47,7 +48,7 @@ func restOfAddress(text string) string {
 
 // IsLeftOf reports whether removing details from a title could have left the stored one.
 func IsLeftOf(stored, title string) bool {
-	start, _, wasCut := strings.Cut(stored, Removed)
+	start, _, wasCut := strings.Cut(stored, guests.RemovedMark)
 	if !wasCut {
 		return false
 	}

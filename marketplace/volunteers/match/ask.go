@@ -18,7 +18,7 @@ const openFor = 28 * day
 // Request is a need with the volunteers to ask.
 type Request struct {
 	Need
-	Offers []core.ID // in order, up to [MaxCallList]; if empty, the best
+	Offers []core.ID // in order, up to [core.MaxCallList]; if empty, the best
 	Note   string    // for each of them
 }
 
@@ -105,14 +105,14 @@ func (w *writer) begin(request Request, replaces ...core.ID) (none core.ID, _ er
 		return none, refuse(w.explainObstacle(s, offers[0]))
 	}
 	before := len(w.drafts)
-	call := &core.Call{Ref: w.Next(before), Facts: core.ArrivalCall{
+	call := core.Call{Ref: w.Next(before), Facts: core.ArrivalCall{
 		Arrival: s.ID, Help: s.kind.String(), Hours: command.TurnHours(s.begins, w.today), With: replaces,
 	}}
 	for _, o := range offers {
 		call.Facts.List = append(call.Facts.List, o.ID)
 	}
 	w.drafts = append(w.drafts, core.Draft{Fact: &call.Facts})
-	id, err := w.ask(s, call, offers[first], request.Note)
+	id, err := w.ask(s, &call, offers[first], request.Note)
 	if err != nil {
 		w.drafts = w.drafts[:before]
 	}
@@ -120,11 +120,11 @@ func (w *writer) begin(request Request, replaces ...core.ID) (none core.ID, _ er
 }
 
 func (r *roster) listOffers(s *seeker, ids []core.ID) (all []*offer, _ error) {
-	if len(ids) > MaxCallList {
-		return nil, core.Errorf(core.Invalid, "Select up to %d volunteers.", MaxCallList).On("offers")
+	if len(ids) > core.MaxCallList {
+		return nil, core.Errorf(core.Invalid, "Select up to %d volunteers.", core.MaxCallList).On("offers")
 	}
 	if len(ids) == 0 {
-		for _, o := range onePerVolunteer(r.rankOptions(s), MaxCallList) {
+		for _, o := range onePerVolunteer(r.rankOptions(s), core.MaxCallList) {
 			all = append(all, o.offer)
 		}
 	}
@@ -238,9 +238,11 @@ func (c StopSearch) Decide(v command.View) ([]core.Draft, error) {
 		}
 		w := writer{roster: r}
 		after := *s.Arrival // an open call hides a vacancy
-		after.HelpCalls = slices.Clone(after.HelpCalls)
-		if call := lastCall(&after, c.Kind); call != nil && !call.Ended {
-			call.Ended, call.At = true, r.now
+		if call := lastCall(s.Arrival, c.Kind); call != nil && !call.Ended {
+			calls := slices.Clone(after.HelpCalls)
+			last := slices.IndexFunc(calls, func(other core.Call) bool { return other.Ref == call.Ref })
+			calls[last].Ended, calls[last].At = true, r.now
+			after.HelpCalls = calls
 			w.noteTurn(call, core.TurnEnded, core.ID{})
 		}
 		for _, gone := range r.vacanciesOf(&after) {
@@ -260,6 +262,3 @@ func (c StopSearch) Decide(v command.View) ([]core.Draft, error) {
 
 // A call for help asks volunteers in turn with the entries of a call for a bed. Its List holds offers, and its With the
 // pairing that it replaces, if any.
-
-// MaxCallList is how many rooms or offers a call can list.
-const MaxCallList = core.MaxCallList

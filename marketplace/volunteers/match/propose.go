@@ -227,7 +227,7 @@ func (p *proposer) pin(a *applicant) {
 // listFor returns a person's volunteer and reserves. People in one car get the same reserves, so that they stay together.
 func (p *proposer) listFor(a *applicant) []option {
 	if len(p.order[a.ID]) > 1 || a.wish != "" {
-		return onePerVolunteer(a.options, MaxCallList)
+		return onePerVolunteer(a.options, core.MaxCallList)
 	}
 	leader, seats := a, a.wanted.Seats
 	for _, other := range p.companions(a, a.has) {
@@ -235,7 +235,7 @@ func (p *proposer) listFor(a *applicant) []option {
 			leader = other
 		}
 	}
-	const most = MaxCallList
+	const most = core.MaxCallList
 	byWorth := func(x, y option) int { return y.pointsAfter(len(y.by.load)) - x.pointsAfter(len(x.by.load)) }
 	var idle, free, taken []option
 	for _, o := range leader.options {

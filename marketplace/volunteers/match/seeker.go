@@ -7,9 +7,9 @@ import (
 	"strings"
 	"sync"
 
-	"settle.example/settle/marketplace/bookings/cohort"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/guests"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/volunteers"
 )
 
@@ -135,7 +135,7 @@ func fullName(p core.Personal) string { return strings.TrimSpace(p.Given + " " +
 func (r *roster) locate(s *seeker) {
 	place := [2]string{s.Facts.Site, s.Facts.Org}
 	if _, known := r.workplaces[place]; !known {
-		work := cohort.WorkplaceIn(r.ref, s.Facts.Site, s.Facts.Org)
+		work := rooms.Workplace(r.ref, s.Facts.Site, s.Facts.Org)
 		r.workplaces[place] = point{work.Lat, work.Lon}
 	}
 	s.site, s.work = s.Facts.Site, r.workplaces[place]

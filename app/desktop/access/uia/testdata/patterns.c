@@ -1,4 +1,4 @@
-// Calls the providers of patterns_windows_test.go from a thread that Go does not know, as Windows does.
+// Calls the providers of elements_windows_test.go from a thread that Go does not know, as Windows does.
 #define COBJMACROS
 #include <windows.h>
 #include <initguid.h>

@@ -8,10 +8,16 @@ type Seller interface {
 
 type Stall struct{}
 
-func Open() Seller { return Stall{} }
+func Open() Seller {
+	if _, marked := any(Stall{}).(interface{ Outdoors() }); marked {
+		return Stall{}
+	}
+	return nil
+}
 
 func (Stall) Sell() string { return "{{.Price}}" + sign }
 func (Stall) Refund()      {}
+func (Stall) Outdoors()    {}
 func (Stall) Price() int   { return Large }
 
 type Van struct{}

@@ -21,7 +21,7 @@ import (
 func slip() { panic("a slip") }
 
 // recovering returns a desktop that handles panics as the real one does. Its Nights page cannot be built.
-func recovering(t *testing.T) *theDesktop {
+func recovering(t *testing.T) *testDesktop {
 	d := newDesktop(t)
 	d.work = ui.NewWork(t.Context(), xwidget.Enter)
 	t.Cleanup(fault.Handle(d.panicked))

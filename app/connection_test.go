@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"settle.example/settle/app/replication"
+	"settle.example/settle/app/screen/sharing"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/internal/test/expect"
 )
@@ -27,4 +28,27 @@ func TestARemovedComputerIsKnownAsOne(t *testing.T) {
 			expect.Equal(t, got, tc.want)
 		})
 	}
+}
+
+func TestHowThisComputerIsConnectedIsKept(t *testing.T) {
+	for name, c := range map[string]struct {
+		settings map[string]string
+		want     sharing.Connection
+	}{
+		"as it comes":    {nil, sharing.Connection{Listen: true, Discover: true, Port: 7946}},
+		"all off":        {map[string]string{ui.SettingListen: "off", ui.SettingDiscover: "off", ui.SettingApart: "yes"}, sharing.Connection{Apart: true, Port: 7946}},
+		"another port":   {map[string]string{ui.SettingPort: "8000"}, sharing.Connection{Listen: true, Discover: true, Port: 8000}},
+		"no port at all": {map[string]string{ui.SettingPort: "-5"}, sharing.Connection{Listen: true, Discover: true, Port: 7946}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			expect.Equal(t, connectionOf(c.settings), c.want)
+		})
+	}
+}
+
+func TestAPolicyDecidesOverPreferences(t *testing.T) {
+	chosen := sharing.Connection{Listen: true, Port: 8000}
+	expect.Equal(t, underPolicy(chosen, false, false), chosen)
+	expect.Equal(t, underPolicy(chosen, false, true), sharing.Connection{Port: 8000, Managed: true})
+	expect.Equal(t, underPolicy(chosen, true, true), sharing.Connection{Listen: true, Discover: true, Port: 8000, Managed: true})
 }

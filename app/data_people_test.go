@@ -1,19 +1,27 @@
 package app
 
 import (
+	"os"
 	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
 	"time"
 
+	"settle.example/settle/app/desktop"
 	"settle.example/settle/app/replication"
+	"settle.example/settle/app/screen/people"
 	"settle.example/settle/app/setup"
+	"settle.example/settle/app/ui"
+	"settle.example/settle/app/ui/uitest"
+	"settle.example/settle/app/xwidget"
 	"settle.example/settle/assets"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/pack"
 	"settle.example/settle/marketplace/sqlite"
+	"settle.example/settle/marketplace/today"
 	"settle.example/settle/sync/identity"
 	"settle.example/settle/sync/oplog"
 )
@@ -125,4 +133,50 @@ func TestOwnAddresses(t *testing.T) {
 			t.Errorf("everywhere is %q", own)
 		}
 	}
+}
+
+func TestTheNoteForITIsAllThatTheComputerNeeds(t *testing.T) {
+	d, source := alone(t)
+	show := func(r ui.Route) { d.Put(people.New(d, peoplePage{peopleData: peopleData{source}}, r)) }
+	_, err := d.Do(pack.SetWords{Org: "RA2", Topic: "mailbox", Text: "team@example.org"})
+	expect.NoError(t, err)
+	d.Pick = filepath.Join(t.TempDir(), "note.txt")
+	show(ui.AlwaysOnComputer())
+	uitest.Press(t, d, "Save the note for IT")
+	note, err := os.ReadFile(d.Pick)
+	expect.NoError(t, err)
+	expect.Lacks(t, string(note), "take part")
+	expect.Contains(t, string(note), "SchemeEmail=team@example.org")
+	expect.Equal(t, isInvitation(d.Pick) && !desktop.IdentifyFile(d.Pick).Transfer, true)
+
+	for _, view := range []string{"people", "approvals"} {
+		show(ui.To(ui.PagePeople).Set("view", view))
+		uitest.Lacks(t, d.Page(), core.AlwaysOnName)
+		expect.Len(t, uitest.All[*xwidget.Tabs](d.Page())[0].Options, 4)
+	}
+	expect.Contains(t, firstStepsOf(t, source), string(today.StepInvite))
+
+	dir := t.TempDir()
+	join := func(content []byte) (*sqlite.Store, error) {
+		expect.NoError(t, os.WriteFile(d.Pick, content, 0o600))
+		i, err := replication.ReadInvitation(d.Pick)
+		expect.NoError(t, err)
+		return replication.Join(t.Context(), dir, i, sqlite.Options{Now: d.Now})
+	}
+	_, err = join(note[:len(note)-101])
+	expect.Contains(t, core.Sentence(err), "The invitation file is damaged or incomplete")
+	server, err := join(note)
+	expect.NoError(t, err)
+	defer server.Close()
+	me, err := server.Me(t.Context())
+	expect.NoError(t, err)
+	expect.Equal(t, me.System+", "+me.Name, "Surrey, Always-on computer")
+
+	back := filepath.Join(t.TempDir(), "joined.settle")
+	_, err = replication.Export(t.Context(), server, back, replication.Exporting{})
+	expect.NoError(t, err)
+	_, err = replication.Import(t.Context(), source.Store, back, replication.Importing{})
+	expect.NoError(t, err)
+	show(ui.AlwaysOnComputer())
+	uitest.Wants(t, d.Page(), "Use for calendars and emails")
 }

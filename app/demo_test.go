@@ -1,22 +1,27 @@
 package app
 
 import (
+	"io/fs"
 	"os"
 	"path/filepath"
 	"strings"
 	"testing"
+	"testing/cryptotest"
+	"testing/fstest"
+	"time"
 
 	"fyne.io/fyne/v2"
 
 	"settle.example/settle/app/demo"
 	"settle.example/settle/app/setup"
 	"settle.example/settle/app/ui"
+	"settle.example/settle/assets"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite"
 )
 
-func (d *theDesktop) untilItSays(words string) {
+func (d *testDesktop) untilItSays(words string) {
 	d.t.Helper()
 	d.until(words, func() bool { return !d.work.Busy() && strings.Contains(d.says(), words) })
 }
@@ -158,4 +163,49 @@ var ownRoutes = map[core.Roles]map[string]string{
 		"bookings?view=list&state=any": "Lincy Chacko",
 	},
 	core.RoleVolunteer: {"home": "How we contact you", "welcome": "My volunteering", "welcome?view=mine": "1 request to answer"},
+}
+
+// demoFiles is the demo, which takes several seconds to build. The first test that needs it does so.
+var demoFiles fstest.MapFS
+
+// putDemo copies the demo into the desktop's folder, and sets the time to the demo's.
+func (d *testDesktop) putDemo() {
+	d.t.Helper()
+	d.o.Now = demoTime
+	buildDemo(d.t)
+	d.t.Cleanup(d.stopBackground) // before buildDemo's clean-up replaces the random source that its jobs read
+	expect.NoError(d.t, os.CopyFS(d.dir, demoFiles))
+}
+
+var demoTime = time.Date(2026, time.November, 24, 9, 0, 0, 0, time.UTC)
+
+func buildDemo(t *testing.T) {
+	t.Helper()
+	if demoFiles != nil {
+		return
+	}
+	cryptotest.SetGlobalRandom(t, 0) // the same IDs each time, so that random input can be repeated
+	ref, err := assets.Builtin()
+	expect.NoError(t, err)
+	dir := t.TempDir()
+	expect.NoError(t, demo.Build(t.Context(), dir, ref, demoTime, nil))
+	built, files := os.DirFS(dir), fstest.MapFS{}
+	expect.NoError(t, fs.WalkDir(built, ".", func(path string, entry fs.DirEntry, err error) error {
+		if err == nil && !entry.IsDir() {
+			files[path] = &fstest.MapFile{}
+			files[path].Data, err = fs.ReadFile(built, path)
+		}
+		return err
+	}))
+	demoFiles = files
+}
+
+func firstOf[Row any](t *testing.T) func([]Row, error) Row {
+	return func(rows []Row, err error) Row {
+		t.Helper()
+		if err != nil || len(rows) == 0 {
+			t.Fatalf("the demo has no %T (%v)", rows, err)
+		}
+		return rows[0]
+	}
 }

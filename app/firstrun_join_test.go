@@ -1,11 +1,19 @@
 package app
 
 import (
+	"errors"
+	"os"
+	"path/filepath"
 	"strings"
 	"testing"
 
 	"settle.example/settle/app/replication"
 	"settle.example/settle/app/ui"
+	"settle.example/settle/app/ui/uitest"
+	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/test/expect"
+	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/sqlite"
 )
 
 func TestWhoJoinsIsToldWhatToDo(t *testing.T) {
@@ -27,5 +35,45 @@ func TestWhoJoinsIsToldWhatToDo(t *testing.T) {
 				t.Errorf("it says %q", said)
 			}
 		})
+	}
+}
+
+func TestADamagedFileLeadsToJoiningAgain(t *testing.T) {
+	t.Setenv("SETTLE_KEYRING", "off")
+	d := newDesktop(t)
+	first := &firstRun{a: d.App}
+	me, err := d.store.Me(t.Context())
+	expect.NoError(t, err)
+	invitation, err := d.store.Invite(t.Context(), members.InvitePerson{Person: me.Person})
+	expect.NoError(t, errors.Join(err, d.outside.Close(), first.release()))
+	expect.NoError(t, os.Truncate(filepath.Join(d.dir, "settle.db"), 20_000))
+
+	first.Open()
+	for _, button := range []string{"Use a new invitation", "I have my invitation"} {
+		d.untilItSays(button)
+		uitest.Find(d.window.Content(), func(b *xwidget.Button) bool { return b.Text == button }).Tapped(nil)
+	}
+	d.untilItSays("If you have a code")
+	first.invited = &replication.Invitation{Invitation: invitation}
+	expect.NoError(t, first.Join(t.Context()))
+	expect.Equal(t, strings.Contains(first.KeptAside(), "settle.db.before-"), true)
+	d.store, err = sqlite.Open(t.Context(), d.dir, sqlite.Options{})
+	expect.NoError(t, err)
+}
+
+func TestWhatIsInTheWayOfJoiningIsSaid(t *testing.T) {
+	for _, trouble := range []replication.Trouble{
+		replication.TroubleStranger, replication.TroubleUsed, replication.TroubleSystem, replication.TroubleRevoked, replication.TroubleNewer, replication.TroubleDisk,
+	} {
+		if j := joiningOf(replication.Status{Trouble: trouble}, ui.Sharing{}); j.Problem == "" {
+			t.Errorf("nothing is said of %q", trouble)
+		}
+		if j := joiningOf(replication.Status{Trouble: trouble, TroubleAt: "10.1.2.3:7946"}, ui.Sharing{}); trouble == replication.TroubleSystem && !strings.Contains(j.Problem, "at 10.1.2.3:7946") {
+			t.Errorf("of %q it is not said where: %q", trouble, j.Problem)
+		}
+		linked := replication.Status{Trouble: trouble, Peers: []replication.Peer{{Linked: true}}}
+		if j := joiningOf(linked, ui.Sharing{Linked: 1}); j.Problem != "" {
+			t.Errorf("while another answers it says %q", j.Problem)
+		}
 	}
 }

@@ -19,7 +19,7 @@ import (
 
 const ownPassphrase = "four words that last"
 
-func (d *theDesktop) chooseFolder(button, folder string) {
+func (d *testDesktop) chooseFolder(button, folder string) {
 	d.t.Helper()
 	d.press(button)
 	search := uitest.All[*xwidget.TextField](d.window.Canvas().Overlays().Top())[0]
@@ -30,7 +30,7 @@ func (d *theDesktop) chooseFolder(button, folder string) {
 }
 
 // firstPage returns where the window would start now.
-func (d *theDesktop) firstPage() ui.Route {
+func (d *testDesktop) firstPage() ui.Route {
 	start, err := d.begin(d.t.Context())
 	expect.NoError(d.t, err)
 	d.o.Route = ""

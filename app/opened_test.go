@@ -20,7 +20,7 @@ import (
 )
 
 // inviteByFile saves an invitation and its transfer file, under names that do not tell which is which.
-func (d *theDesktop) inviteByFile() (invitation, transfer desktop.OpenedFile) {
+func (d *testDesktop) inviteByFile() (invitation, transfer desktop.OpenedFile) {
 	d.t.Helper()
 	p := peopleData{data{Store: d.outside, status: func() replication.Status { return replication.Status{} }}}
 	i, err := p.Invitation(d.t.Context(), members.InvitePerson{Name: "Tom Price", Org: "RA2", Roles: core.RoleLead}, nil)
@@ -33,7 +33,7 @@ func (d *theDesktop) inviteByFile() (invitation, transfer desktop.OpenedFile) {
 }
 
 // press presses a button on the page, or in the dialog over it.
-func (d *theDesktop) press(text string) {
+func (d *testDesktop) press(text string) {
 	d.t.Helper()
 	var button *xwidget.Button
 	d.until("a button "+text, func() bool {
@@ -48,7 +48,7 @@ func (d *theDesktop) press(text string) {
 }
 
 // emptyFolder turns the desktop into that of a new colleague.
-func (d *theDesktop) emptyFolder() *firstRun {
+func (d *testDesktop) emptyFolder() *firstRun {
 	d.t.Helper()
 	d.t.Setenv("SETTLE_KEYRING", "off")
 	first := &firstRun{a: d.App}

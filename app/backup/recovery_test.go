@@ -11,10 +11,12 @@ import (
 
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/computer"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/sqlite"
+	"settle.example/settle/marketplace/today"
 )
 
 func TestTheRecoveryFileOnlyMovesSomewhereSafe(t *testing.T) {
@@ -142,4 +144,22 @@ func TestAFormerKeyOpensItsBackups(t *testing.T) {
 	expect.Equal(t, done.MayWrite, true)
 	expect.Equal(t, l.Recovery().Locked, true)
 	l.keepRecovery(false)
+}
+
+func TestAnotherRegistrarIsAskedUntilTheRecoveryFileIsKnownToBeSafe(t *testing.T) {
+	founder := newLaptop(t)
+	next := founder.colleague(core.RoleLead | core.RoleRegistrar)
+	founder.World.Do(next.Computer, members.RevokeDevice{Device: founder.Store.Device(), Reason: core.ReasonLeft})
+	next.backUpUnencrypted()
+	tasks := func() []command.Task {
+		next.after(0)
+		a, err := next.Agenda(t.Context(), today.Query{Kind: "move_recovery_file", Limit: 1})
+		expect.NoError(t, err)
+		return a.Tasks
+	}
+	expect.Len(t, tasks(), 1)
+	expect.Len(t, next.plan().Unencrypted(), 1)
+	next.World.Do(next.Computer, tasks()[0].Ways()[0].Do)
+	expect.Len(t, tasks(), 0)
+	expect.Len(t, next.plan().Unencrypted(), 0)
 }

@@ -12,7 +12,7 @@ import (
 	"settle.example/settle/internal/test/expect"
 )
 
-func handoverWrite(t *testing.T, content string) string {
+func fileWith(t *testing.T, content string) string {
 	t.Helper()
 	path := filepath.Join(t.TempDir(), "Zoë Ọlá 李.settle")
 	expect.NoError(t, os.WriteFile(path, []byte(content), 0o600))
@@ -49,7 +49,7 @@ func TestTheWindowGetsACopy(t *testing.T) {
 		{transferPrefix + long, transferPrefix + long, true},
 		{long, long[:maxOtherSize], false},
 	} {
-		path := handoverWrite(t, c.content)
+		path := fileWith(t, c.content)
 		expect.Equal(t, HandOver(data, path, time.Minute), true)
 		expect.NoError(t, os.Remove(path)) // as a mail program does
 		file := <-got
@@ -94,7 +94,7 @@ func TestARequestThatNobodyTakesIsWithdrawn(t *testing.T) {
 	inbox, err := ClaimInbox(data)
 	expect.NoError(t, err)
 	defer inbox.release()
-	expect.Equal(t, HandOver(data, handoverWrite(t, "secret"), 0), false)
+	expect.Equal(t, HandOver(data, fileWith(t, "secret"), 0), false)
 	expect.Len(t, left(t, data), 0)
 }
 

@@ -20,6 +20,7 @@ import (
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/notice"
+	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/marketplace/volunteers"
 )
@@ -32,7 +33,7 @@ type node struct {
 	status   Status // at the end of the last run
 }
 
-func newNode(t *testing.T, theVolunteers int) *node {
+func newNode(t *testing.T, asked int) *node {
 	ref, err := assets.Builtin()
 	expect.NoError(t, err)
 	now := time.Date(2027, time.March, 1, 9, 0, 0, 0, time.UTC)
@@ -44,7 +45,7 @@ func newNode(t *testing.T, theVolunteers int) *node {
 	n.do(members.NameNode{Device: store.Device()})
 	facts := core.ArrivalFacts{Group: "nurse", At: core.InstantOf(now.AddDate(0, 1, 0))}
 	guest := n.do(arrivals.RecordArrival{Facts: facts, Personal: core.Personal{Given: "Ada", Family: "Obi"}}).Began[0]
-	for i := range theVolunteers {
+	for i := range asked {
 		person := core.PersonOf(n.do(members.InvitePerson{Name: fmt.Sprint("Volunteer ", i), Org: "RA2", Roles: core.RoleVolunteer}).Refs[0])
 		n.do(amend.SetContact{Person: person, Email: new(fmt.Sprint(i, "@example.org"))})
 		offer := n.do(volunteers.MakeOffer{Facts: core.OfferFacts{Kind: core.OfferBuddy, Volunteer: person, Capacity: 1}}).Began[0]
@@ -137,4 +138,26 @@ func TestAnUnconfirmedEmailIsSentTwiceAtMost(t *testing.T) {
 		expect.NoError(t, err)
 		expect.Len(t, due, 1, "it is not recorded as sent, so a lead is asked to phone")
 	})
+}
+
+func TestAStopChangesNoEmail(t *testing.T) {
+	n := newNode(t, 2)
+	soon := core.InstantOf(time.Date(2027, time.March, 1, 10, 0, 0, 0, time.UTC))
+	due := func() string {
+		emails, err := n.DueEmails(t.Context(), soon)
+		expect.NoError(t, err)
+		expect.Len(t, emails, 2)
+		return fmt.Sprint(emails[0].Subject, emails[0].Body, emails[1].Subject, emails[1].Body)
+	}
+	before := due()
+	pairings, err := n.Pairings(t.Context(), volunteers.PairingFilter{})
+	expect.NoError(t, err)
+	n.do(safety.Report{Pairing: pairings[0].Pairing, Kind: safety.KindSafety, Text: "He followed her home."})
+	stops, err := safety.ReadAll(t.Context(), n, safety.Stops)
+	expect.NoError(t, err)
+	expect.Len(t, stops, 1)
+	expect.Equal(t, due(), before)
+	notices, err := n.Notices(t.Context(), core.ID{})
+	expect.NoError(t, err)
+	expect.Len(t, notice.CallSheet(notices), 1, "no lead is asked to chase him")
 }

@@ -15,5 +15,5 @@ func TestAnAddressReachesTheProcessThatIsAlreadySharing(t *testing.T) {
 	do(t, first, anArrival())
 	once(t, first, gossip.Address{Address: other.Address()})
 	equal(t, first, second)
-	expect.Equal(t, theArrivals(t, second), 1)
+	expect.Equal(t, countArrivals(t, second), 1)
 }

@@ -1,6 +1,7 @@
 package replication_test
 
 import (
+	"context"
 	"errors"
 	"strings"
 	"testing"
@@ -11,12 +12,15 @@ import (
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/guests"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/privacy/visibility"
 	"settle.example/settle/marketplace/sqlite"
+	"settle.example/settle/sync/gossip"
 	"settle.example/settle/sync/oplog"
+	"settle.example/settle/sync/replica"
 )
 
-func theArrivals(t testing.TB, s *sqlite.Store) int {
+func countArrivals(t testing.TB, s *sqlite.Store) int {
 	t.Helper()
 	n, err := s.CountArrivals(t.Context(), guests.ArrivalFilter{})
 	if err != nil {
@@ -49,9 +53,9 @@ func pair(t *testing.T) (first, second *sqlite.Store, a, b *replication.Service)
 func TestAnActOnOneIsReadableOnTheOther(t *testing.T) {
 	first, second, a, b := pair(t)
 	do(t, first, anArrival())
-	eventually(t, "the other reads it", func() bool { return theArrivals(t, second) == 1 })
+	eventually(t, "the other reads it", func() bool { return countArrivals(t, second) == 1 })
 	do(t, second, anArrival())
-	eventually(t, "and the other way", func() bool { return theArrivals(t, first) == 2 })
+	eventually(t, "and the other way", func() bool { return countArrivals(t, first) == 2 })
 	equal(t, first, second)
 	eventually(t, "both say that all is shared", func() bool {
 		x, y := a.Status(), b.Status()
@@ -219,4 +223,76 @@ func TestABriefVisitCountsAsShared(t *testing.T) {
 		once(t, bob)
 		eventually(t, "the sender knows what the visitor fetched", func() bool { return node.Status().Shared >= written })
 	}
+}
+
+// A host's address is for the host alone until somebody has booked: neither the leads of the host's organisation nor a
+// coordinator read it, also where that organisation keeps no recovery key of its own.
+func TestAddressIsTheHostsAlone(t *testing.T) {
+	for _, org := range []string{"RA2", "RTP"} {
+		t.Run(org, func(t *testing.T) {
+			coordinator := found(t)
+			theirs := members.InvitePerson{Name: "Ann Lee", Org: org, Roles: core.RoleHost}
+			hosts := join(t, invited(t, coordinator, theirs))
+			theirs.Name, theirs.Roles = "Tom Price", core.RoleLead
+			leads := join(t, invited(t, coordinator, theirs))
+			all := []*sqlite.Store{coordinator, hosts, leads}
+			share(t, all)
+			room := list(t, hosts, 1)[0]
+			share(t, all)
+			for i, want := range []string{"", "1 Mill Lane, Guildford", ""} {
+				d, err := all[i].RoomDetail(t.Context(), room)
+				if err != nil || d.Address != want {
+					t.Errorf("store %d reads %q, not %q: %v", i, d.Address, want, err)
+				}
+			}
+		})
+	}
+}
+
+// share brings stores to hold the same, duties and all.
+func share(t *testing.T, all []*sqlite.Store) {
+	t.Helper()
+	for range 3 {
+		for _, from := range all {
+			for _, to := range all {
+				if from != to {
+					hand(t, from, to)
+				}
+			}
+		}
+	}
+}
+
+// countingReads reports how many logs the first read covers.
+type countingReads struct {
+	replica.Log
+	logs chan int
+}
+
+func (l countingReads) Read(ctx context.Context, ranges []oplog.Range, maxBytes int) ([]*oplog.Run, error) {
+	if ranges[0].From == 1 { // not a push of new entries
+		select {
+		case l.logs <- len(ranges):
+		default:
+		}
+	}
+	return l.Log.Read(ctx, ranges, maxBytes)
+}
+
+// The sender has unshared entries. If that delayed its log, the entries that depend on it would be folded twice.
+func TestCatchUpFetchesAllLogsTogether(t *testing.T) {
+	founder := found(t)
+	hand(t, join(t, invited(t, founder, lead)), founder)
+	logs := make(chan int, 1)
+	o := loopback()
+	o.Tune = func(c *gossip.Config) {
+		loopback().Tune(c)
+		c.Log = countingReads{c.Log, logs}
+	}
+	sender, err := replication.Start(t.Context(), founder, o)
+	expect.NoError(t, err)
+	defer stop(t, sender)
+
+	once(t, join(t, invited(t, founder, host, at(founder, sender))))
+	expect.Equal(t, <-logs, 2)
 }

@@ -71,11 +71,11 @@ func TestEveryFigureOfTheDemoAgreesWithARecount(t *testing.T) {
 	}
 	for _, row := range must(s.Bookings(ctx, bookings.BookingFilter{Limit: 500})) {
 		b := must(s.BookingDetail(ctx, row.Booking))
-		theNights := nightsOf(&b, agreed[b.Booking], averageOf(policies[b.Fold.Cap], must(s.RoomDetail(ctx, b.Room)).Facts), y.today)
-		y.nights = append(y.nights, theNights...)
+		counted := nightsOf(&b, agreed[b.Booking], averageOf(policies[b.Fold.Cap], must(s.RoomDetail(ctx, b.Room)).Facts), y.today)
+		y.nights = append(y.nights, counted...)
 		n, rent := nights.SleptBy(&b.Fold, y.today)
-		expect.Equal(t, n, total(theNights).Nights, b.Guest)
-		expect.Equal(t, int(rent), total(theNights).Rent, b.Guest)
+		expect.Equal(t, n, total(counted).Nights, b.Guest)
+		expect.Equal(t, int(rent), total(counted).Rent, b.Guest)
 	}
 	if len(y.nights) < 1500 {
 		t.Fatalf("only %d nights were counted", len(y.nights))

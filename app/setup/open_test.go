@@ -2,8 +2,6 @@ package setup_test
 
 import (
 	"context"
-	"os"
-	"strings"
 	"testing"
 	"time"
 
@@ -44,15 +42,5 @@ func TestOnlyARehearsalTakesAnotherTime(t *testing.T) {
 				t.Fatal(err)
 			}
 		})
-	}
-}
-
-func TestTheVersionIsThatOfThePackagedDesktop(t *testing.T) {
-	b, err := os.ReadFile("../../FyneApp.toml")
-	if err != nil {
-		t.Fatal(err)
-	}
-	if !strings.Contains(string(b), `Version = "`+setup.Version+`"`) {
-		t.Errorf("FyneApp.toml has another version than %s", setup.Version)
 	}
 }

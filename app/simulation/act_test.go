@@ -108,13 +108,13 @@ func (w *world) command(r *core.Room, b *core.Booking, action core.BookingAction
 // possible returns the commands that the person's roles can start.
 func (w *world) possible(m *machine) (can []command.Command) {
 	a := m.view().Actor()
-	theRooms, arrivals, offers := m.state.rooms(), m.state.arrivals(), m.state.offers()
-	for _, r := range theRooms {
+	listed, arrivals, offers := m.state.rooms(), m.state.arrivals(), m.state.offers()
+	for _, r := range listed {
 		if r.Facts.Host == a.Person && !a.Person.IsZero() {
 			can = append(can, w.ofHost(m, r)...)
 		}
 	}
-	if a.Roles.Has(core.RoleHost) && len(theRooms) < 8 {
+	if a.Roles.Has(core.RoleHost) && len(listed) < 8 {
 		for _, h := range m.state.order {
 			if h.folded != nil && h.folded.home != nil && h.folded.home.Facts.Host == a.Person {
 				can = append(can, listing(h.subject, core.DateOf(m.now())))
@@ -136,7 +136,7 @@ func (w *world) possible(m *machine) (can []command.Command) {
 				continue
 			}
 			for range 4 {
-				can = append(can, bookings.RequestBooking{Room: pick(w, theRooms).ID, Arrivals: []core.ID{guest.ID}, Dates: w.dates(m), Note: "In the morning."})
+				can = append(can, bookings.RequestBooking{Room: pick(w, listed).ID, Arrivals: []core.ID{guest.ID}, Dates: w.dates(m), Note: "In the morning."})
 			}
 			if len(offers) > 0 {
 				can = append(can, volunteers.AskVolunteer{Offer: pick(w, offers).ID, Arrival: guest.ID, Note: "Speaks English."})
@@ -145,15 +145,15 @@ func (w *world) possible(m *machine) (can []command.Command) {
 		}
 	}
 	if a.Roles.Has(core.RoleRegistrar) {
-		room := pick(w, theRooms)
+		room := pick(w, listed)
 		can = append(can, rooms.TakeKeeper{Room: room.ID}, rooms.TakeKeeper{Room: room.ID, To: w.any().id()})
 	}
 	if a.Roles.Has(core.RoleCoordinator) {
 		who := w.any().view().Actor().Person
 		can = append(can,
-			amend.EraseSubject{Subject: pick(w, arrivals).ID}, amend.EraseSubject{Subject: pick(w, theRooms).ID},
+			amend.EraseSubject{Subject: pick(w, arrivals).ID}, amend.EraseSubject{Subject: pick(w, listed).ID},
 			amend.ErasePerson{Person: who},
-			bookings.MoveRoom{Room: pick(w, theRooms).ID, To: core.RoomSuspended, Reason: core.ReasonNotSuitable})
+			bookings.MoveRoom{Room: pick(w, listed).ID, To: core.RoomSuspended, Reason: core.ReasonNotSuitable})
 	}
 	return can
 }

@@ -27,7 +27,7 @@ func TestTheSimulationSees(t *testing.T) {
 			m.reload()
 		}}},
 		{"a rule that gives a keeper taken nights", "two guests", broken{before: func(w *world) {
-			w.memo.watch = func(sys *theMembers, f *folded) {
+			w.memo.watch = func(sys *membership, f *folded) {
 				if f.room == nil {
 					return
 				}
@@ -42,7 +42,7 @@ func TestTheSimulationSees(t *testing.T) {
 		{"a rule that lets a host do what a coordinator may", "without authority", broken{before: func(w *world) {
 			m := w.named(mallory)
 			who := m.view().Actor().Person
-			w.memo.rule = func(sys *theMembers) {
+			w.memo.rule = func(sys *membership) {
 				if p := sys.Persons[who]; p != nil {
 					p.Terms[len(p.Terms)-1].Roles |= core.RoleCoordinator | core.RoleRegistrar
 				}

@@ -13,7 +13,7 @@ import (
 )
 
 // check checks each distinct folded state once.
-func (w *world) check(sys *theMembers, f *folded) {
+func (w *world) check(sys *membership, f *folded) {
 	if f.room != nil {
 		w.checkRoom(f.room)
 	}

@@ -46,8 +46,8 @@ type folded struct {
 	verdicts []core.Verdict
 }
 
-// theMembers is the folded state of the system.
-type theMembers struct {
+// membership is the folded state of the system.
+type membership struct {
 	*core.System
 	verdicts []core.Verdict
 }
@@ -57,11 +57,11 @@ type theMembers struct {
 type memo struct {
 	base    *memo // of the shared setup; read-only
 	entries map[oplog.Hash]*entry
-	systems map[sum]*theMembers
+	systems map[sum]*membership
 	folds   map[foldKey]*folded
 	proofs  map[oplog.Hash]bool
-	watch   func(*theMembers, *folded) // is shown each state once
-	rule    func(*theMembers)          // lets a test corrupt the system's fold
+	watch   func(*membership, *folded) // is shown each state once
+	rule    func(*membership)          // lets a test corrupt the system's fold
 	mutate  func(*entry)               // lets a test corrupt a newly decoded entry
 }
 
@@ -69,13 +69,13 @@ type foldKey struct {
 	subject core.ID
 	sum     sum
 	kind    core.AggregateKind
-	sys     *theMembers
+	sys     *membership
 }
 
 func newMemo(base *memo) *memo {
 	return &memo{
-		base: base, entries: map[oplog.Hash]*entry{}, systems: map[sum]*theMembers{}, folds: map[foldKey]*folded{},
-		proofs: map[oplog.Hash]bool{}, watch: func(*theMembers, *folded) {}, rule: func(*theMembers) {}, mutate: func(*entry) {},
+		base: base, entries: map[oplog.Hash]*entry{}, systems: map[sum]*membership{}, folds: map[foldKey]*folded{},
+		proofs: map[oplog.Hash]bool{}, watch: func(*membership, *folded) {}, rule: func(*membership) {}, mutate: func(*entry) {},
 	}
 }
 
@@ -124,7 +124,7 @@ func read(raw oplog.Entry) *entry {
 }
 
 // system folds the entries of the system.
-func (m *memo) system(of sum, entries []*entry) *theMembers {
+func (m *memo) system(of sum, entries []*entry) *membership {
 	if m.base != nil {
 		if s := m.base.systems[of]; s != nil {
 			return s
@@ -139,14 +139,14 @@ func (m *memo) system(of sum, entries []*entry) *theMembers {
 	return s
 }
 
-func foldSystem(entries []*entry, v core.Verifier) *theMembers {
-	s := &theMembers{}
+func foldSystem(entries []*entry, v core.Verifier) *membership {
+	s := &membership{}
 	s.System, s.verdicts = core.FoldSystem(sorted(entries), v)
 	return s
 }
 
 // fold folds the entries of another subject.
-func (m *memo) fold(sys *theMembers, of *history) *folded {
+func (m *memo) fold(sys *membership, of *history) *folded {
 	key := foldKey{of.subject, of.sum, of.kind, sys}
 	if m.base != nil {
 		if f := m.base.folds[key]; f != nil {
@@ -162,7 +162,7 @@ func (m *memo) fold(sys *theMembers, of *history) *folded {
 	return f
 }
 
-func fold(sys *theMembers, kind core.AggregateKind, all []*entry) *folded {
+func fold(sys *membership, kind core.AggregateKind, all []*entry) *folded {
 	entries := sorted(all)
 	f := &folded{kind: kind}
 	switch kind {
@@ -273,7 +273,7 @@ type state struct {
 	subjects map[core.ID]*history
 	order    []*history // as they came
 	system   history    // all that belongs to a system
-	sys      *theMembers
+	sys      *membership
 	seqs     map[oplog.DeviceID]uint64 // how far each log was read
 	future   []*entry                  // future-dated
 	clock    oplog.Clock
@@ -323,7 +323,7 @@ func (b *state) refold() []*history {
 }
 
 // invalidate marks the subjects that a membership change affects, as the store does.
-func (b *state) invalidate(before *theMembers) {
+func (b *state) invalidate(before *membership) {
 	changed := map[core.DeviceID]bool{}
 	for _, d := range members.ChangedDevices(before.System, b.sys.System) {
 		changed[d] = true

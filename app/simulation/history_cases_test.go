@@ -15,14 +15,14 @@ import (
 
 // rareAccidents are orders of events that once lost work, and that few seeds have.
 var rareAccidents = []accident{
-	{"the only node is removed before it joins again", func(h *story, _ *station) {
+	{"the only node is removed before it joins again", func(h *story, _ *installation) {
 		h.catchUp()
 		was := h.me(h.node)
 		h.damage(h.node, os.Remove)
 		h.do(h.coordinator, members.RevokeDevice{Device: was.Device, Reason: core.ReasonReplaced})
 		h.admit(h.coordinator, h.node, members.InvitePerson{Person: was.Person})
 	}},
-	{"a colleague restores a request and messages, one about an erased guest", func(h *story, _ *station) {
+	{"a colleague restores a request and messages, one about an erased guest", func(h *story, _ *installation) {
 		lead, first := h.leads[0], h.guests[0]
 		var second *guest
 		h.writeTwoHistories(lead, h.leads[1], func() {

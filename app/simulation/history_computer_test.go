@@ -21,7 +21,7 @@ import (
 
 func today() core.Date { return core.DateOf(time.Now()) }
 
-func (h *story) install(name string) *station {
+func (h *story) install(name string) *installation {
 	c := h.newComputer(name)
 	c.name, c.machine = name, c.host
 	return c
@@ -34,24 +34,24 @@ func (h *story) setUp() {
 		System: "Surrey", Person: c.name, Org: f.Org, Orgs: f.Orgs, Cap: f.Cap,
 		Roles: core.RoleCoordinator | core.RoleRegistrar,
 	}, c.options()))(h)
-	h.coordinator, h.desks, h.recovery = c, []*station{c}, filepath.Join(h.TempDir(), "safe")
+	h.coordinator, h.desks, h.recovery = c, []*installation{c}, filepath.Join(h.TempDir(), "safe")
 	h.ok(os.Rename(filepath.Join(c.dir, sqlite.RecoveryName), h.recovery))
 
 	h.node, h.named = h.install("Node"), h.oneIn(2)
 	h.note("the node manages calendars: %t", h.named)
 	h.admit(c, h.node, members.InvitePerson{Name: "Node", Org: f.Org, Roles: core.RoleVolunteer})
-	member := func(name string, role core.Roles) *station {
+	member := func(name string, role core.Roles) *installation {
 		desk := h.install(name)
 		h.admit(c, desk, members.InvitePerson{Name: name, Org: f.Org, Roles: role})
 		h.desks = append(h.desks, desk)
 		return desk
 	}
-	h.leads = []*station{member("Lea", core.RoleLead), member("Leo", core.RoleLead)}
-	h.hosts = []*station{member("Hana", core.RoleHost), member("Hugo", core.RoleHost)}
+	h.leads = []*installation{member("Lea", core.RoleLead), member("Leo", core.RoleLead)}
+	h.hosts = []*installation{member("Hana", core.RoleHost), member("Hugo", core.RoleHost)}
 }
 
 // admit invites a computer, which joins in its usual folder. The node has nobody to call, so it uses a transfer file.
-func (h *story) admit(registrar, c *station, who members.InvitePerson) {
+func (h *story) admit(registrar, c *installation, who members.InvitePerson) {
 	made := must(h.store(registrar).Invite(h.Context(), who))(h)
 	i := replication.Invitation{Invitation: made}
 	h.note("%s joins", c.name)
@@ -75,20 +75,20 @@ func (h *story) admit(registrar, c *station, who members.InvitePerson) {
 	}
 }
 
-func (h *story) network(c *station) replication.Options {
+func (h *story) network(c *installation) replication.Options {
 	return replication.Options{Clock: c.now, Tune: func(g *gossip.Config) {
 		g.Network, g.Limits = h.net.Machine(c.host), gossip.Loopback().Limits
 	}}
 }
 
 // start opens Settle, or starts the service.
-func (h *story) start(c *station) {
+func (h *story) start(c *installation) {
 	if h.store(c); c == h.node {
 		h.listen(c)
 	}
 }
 
-func (h *story) listen(c *station) {
+func (h *story) listen(c *installation) {
 	o := h.network(c)
 	o.Listen, o.AlwaysOn = c.address(), c == h.node
 	c.session = replication.Connect(h.Context(), h.store(c), o, nil)
@@ -96,7 +96,7 @@ func (h *story) listen(c *station) {
 }
 
 // copyOf copies a folder while Settle is closed.
-func (h *story) copyOf(c *station) string {
+func (h *story) copyOf(c *installation) string {
 	h.note("%s's folder is copied", c.name)
 	defer h.start(c)
 	return h.image(c)
@@ -110,7 +110,7 @@ func (h *story) wait(d time.Duration) {
 }
 
 // call does what settlectl sync --once does. If Settle says that everything is shared, the model believes it.
-func (h *story) call(c, peer *station) bool {
+func (h *story) call(c, peer *installation) bool {
 	if h.drive != nil && peer == h.node {
 		return h.shareByFolder(c)
 	}
@@ -132,7 +132,7 @@ func (h *story) call(c, peer *station) bool {
 }
 
 // connect lets computers call the node, one after another.
-func (h *story) connect(all ...*station) {
+func (h *story) connect(all ...*installation) {
 	for _, c := range all {
 		if c != h.node {
 			h.call(c, h.node)
@@ -140,12 +140,12 @@ func (h *story) connect(all ...*station) {
 	}
 }
 
-func (h *story) everyone() []*station { return append(slices.Clone(h.desks), h.node) }
+func (h *story) everyone() []*installation { return append(slices.Clone(h.desks), h.node) }
 
 // catchUp connects all computers until they have nothing more for each other.
 func (h *story) catchUp() {
 	h.Helper()
-	done := map[*station]bool{}
+	done := map[*installation]bool{}
 	order := shuffled(h, h.desks)
 	for range 8 {
 		quiet := true
@@ -164,7 +164,7 @@ func (h *story) catchUp() {
 }
 
 // missesParts reports whether the node has details for which a computer is waiting.
-func (h *story) missesParts(c *station) bool {
+func (h *story) missesParts(c *installation) bool {
 	return slices.ContainsFunc(must(h.store(c).Owed(h.Context(), 1000))(h), func(at oplog.Place) bool {
 		_, there, err := h.store(h.node).Part(h.Context(), at)
 		h.ok(err)
@@ -172,7 +172,7 @@ func (h *story) missesParts(c *station) bool {
 	})
 }
 
-func (h *story) tasks(c *station) []command.Task {
+func (h *story) tasks(c *installation) []command.Task {
 	return must(h.store(c).Today(h.Context()))(h).Tasks
 }
 
@@ -202,7 +202,7 @@ func (h *story) followAdvice() {
 }
 
 // agreeAgain asks the host to accept again, if the task is for the guest's own lead.
-func (h *story) agreeAgain(lead *station, booking core.ID) {
+func (h *story) agreeAgain(lead *installation, booking core.ID) {
 	g := find(h.guests, func(g *guest) bool { return g.lead == lead && h.bookingOf(lead, g).Booking == booking })
 	if g == nil || g.cancelled {
 		return

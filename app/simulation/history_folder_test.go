@@ -20,7 +20,7 @@ type drive struct {
 }
 
 // visit makes one pass.
-func (h *story) visit(c *station) {
+func (h *story) visit(c *installation) {
 	if !h.drive.reliable {
 		h.syncBadly()
 	}
@@ -63,7 +63,7 @@ func (h *story) deliverLateFiles() {
 }
 
 // shareByFolder lets a desktop and the node take turns, through faults at first, until they hold the same.
-func (h *story) shareByFolder(c *station) bool {
+func (h *story) shareByFolder(c *installation) bool {
 	h.deliverLateFiles()
 	if h.node.open == nil { // its file is damaged
 		h.visit(c)
@@ -83,7 +83,7 @@ func (h *story) shareByFolder(c *station) bool {
 		}
 		pass(time.Second)
 		if turn == 2 { // instead of waiting for receipts
-			for _, each := range []*station{c, h.node} {
+			for _, each := range []*installation{c, h.node} {
 				must(replication.SharedFolder(h.store(each), each.now).Flush(h.Context()))(h)
 			}
 		}

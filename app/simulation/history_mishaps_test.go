@@ -23,30 +23,30 @@ import (
 // accident is a kind of mishap in a history, with the work around it and what docs/manual/recovery.md says to do.
 type accident struct {
 	name string
-	play func(*story, *station)
+	play func(*story, *installation)
 }
 
 func (a accident) String() string { return a.name }
 
 var accidents = []accident{
-	{"lost", func(h *story, c *station) { h.joinAgain(c, os.Remove) }},
-	{"empty", func(h *story, c *station) { h.joinAgain(c, empty) }},
-	{"truncated", func(h *story, c *station) { h.joinAgain(c, h.truncate) }},
+	{"lost", func(h *story, c *installation) { h.joinAgain(c, os.Remove) }},
+	{"empty", func(h *story, c *installation) { h.joinAgain(c, empty) }},
+	{"truncated", func(h *story, c *installation) { h.joinAgain(c, h.truncate) }},
 	{"restored", (*story).restore},
 	{"copied", (*story).copyFolder},
 	{"rolled-back", (*story).rollBack},
 	{"forked", (*story).fork},
 	{"diverged", (*story).diverge},
-	{"days-ahead", func(h *story, c *station) { h.wrongClock(c, h.someDays()) }},
-	{"years-ahead", func(h *story, c *station) { h.wrongClock(c, h.someYears()) }},
-	{"days-behind", func(h *story, c *station) { h.wrongClock(c, -h.someDays()) }},
-	{"years-behind", func(h *story, c *station) { h.wrongClock(c, -h.someYears()) }},
+	{"days-ahead", func(h *story, c *installation) { h.wrongClock(c, h.someDays()) }},
+	{"years-ahead", func(h *story, c *installation) { h.wrongClock(c, h.someYears()) }},
+	{"days-behind", func(h *story, c *installation) { h.wrongClock(c, -h.someDays()) }},
+	{"years-behind", func(h *story, c *installation) { h.wrongClock(c, -h.someYears()) }},
 	{"node-ahead", (*story).nodeAhead},
 	{"year-off", (*story).yearOff},
 	{"upgrade", (*story).upgrade},
 }
 
-func (c *station) file() string { return filepath.Join(c.dir, "settle.db") }
+func (c *installation) file() string { return filepath.Join(c.dir, "settle.db") }
 
 func empty(file string) error { return os.Truncate(file, 0) }
 
@@ -55,16 +55,16 @@ func (h *story) truncate(file string) error {
 }
 
 // workAround is a spell of work, much of it on one computer.
-func (h *story) workAround(c *station) {
-	h.work(2+h.rand.IntN(3), slices.Concat(h.desks, []*station{c, c})...)
+func (h *story) workAround(c *installation) {
+	h.work(2+h.rand.IntN(3), slices.Concat(h.desks, []*installation{c, c})...)
 }
 
-func (h *story) others(but ...*station) []*station {
-	return slices.DeleteFunc(slices.Clone(h.desks), func(c *station) bool { return slices.Contains(but, c) })
+func (h *story) others(but ...*installation) []*installation {
+	return slices.DeleteFunc(slices.Clone(h.desks), func(c *installation) bool { return slices.Contains(but, c) })
 }
 
 // damage harms a data file. Settle must notice.
-func (h *story) damage(c *station, harm func(file string) error) {
+func (h *story) damage(c *installation, harm func(file string) error) {
 	h.shut(c)
 	h.ok(harm(c.file()))
 	var err error
@@ -75,7 +75,7 @@ func (h *story) damage(c *station, harm func(file string) error) {
 }
 
 // joinAgain destroys a file that has no backup. Its owner gets a new invitation, and the old computer is removed.
-func (h *story) joinAgain(c *station, harm func(file string) error) {
+func (h *story) joinAgain(c *installation, harm func(file string) error) {
 	h.workAround(c)
 	was, registrar := h.me(c), h.coordinator
 	h.damage(c, harm)
@@ -100,7 +100,7 @@ func (h *story) joinAgain(c *station, harm func(file string) error) {
 	h.work(h.rand.IntN(3), h.desks...)
 }
 
-func (h *story) restore(c *station) {
+func (h *story) restore(c *installation) {
 	h.act(c)
 	backup, copied := filepath.Join(h.TempDir(), "backup"), len(h.facts)
 	must(setup.Backup(h.Context(), h.store(c), backup, nil))(h)
@@ -117,7 +117,7 @@ func (h *story) restore(c *station) {
 }
 
 // copyFolder puts a desktop's folder on a second computer, and both stay in use.
-func (h *story) copyFolder(c *station) {
+func (h *story) copyFolder(c *installation) {
 	if c == h.node {
 		c = oneOf(h, h.hosts)
 	}
@@ -136,7 +136,7 @@ func (h *story) copyFolder(c *station) {
 }
 
 // snapshot copies a folder, and returns a function that puts the copy back.
-func (h *story) snapshot(c *station) (rollBack func()) {
+func (h *story) snapshot(c *installation) (rollBack func()) {
 	dir, copied := h.copyOf(c), len(h.facts)
 	return func() {
 		h.note("%s is rolled back", c.name)
@@ -147,7 +147,7 @@ func (h *story) snapshot(c *station) (rollBack func()) {
 	}
 }
 
-func (h *story) rollBack(c *station) {
+func (h *story) rollBack(c *installation) {
 	h.act(c)
 	rollBack := h.snapshot(c)
 	h.workAround(c)
@@ -157,9 +157,9 @@ func (h *story) rollBack(c *station) {
 }
 
 // keeperOf returns the computer that manages a room's calendar.
-func (h *story) keeperOf(r *room) *station {
+func (h *story) keeperOf(r *room) *installation {
 	keeper := h.roomDetail(r).Keeper
-	c := find(h.everyone(), func(c *station) bool { return h.store(c).Device() == keeper })
+	c := find(h.everyone(), func(c *installation) bool { return h.store(c).Device() == keeper })
 	if c == nil {
 		h.Fatalf("no working computer manages the calendar of %s", r.title)
 	}
@@ -175,7 +175,7 @@ func (h *story) newRoom() *room {
 
 // fork rolls a room's keeper back to before a booking. It then accepts another guest, perhaps for the same nights, from a
 // lead who was away. So both of its histories have reached other computers.
-func (h *story) fork(*station) {
+func (h *story) fork(*installation) {
 	r, leads := h.newRoom(), shuffled(h, h.leads)
 	keeper, away := h.keeperOf(r), leads[1]
 	rollBack := h.snapshot(keeper)
@@ -201,7 +201,7 @@ func (h *story) fork(*station) {
 }
 
 // diverge rolls a desktop back after the node has received its work. It then shares other work with a colleague.
-func (h *story) diverge(c *station) {
+func (h *story) diverge(c *installation) {
 	if c == h.node {
 		c = oneOf(h, h.leads)
 	}
@@ -223,7 +223,7 @@ func (h *story) diverge(c *station) {
 }
 
 // writeTwoHistories rolls a desktop back between two spells of work. It ends when colleagues may restore the first.
-func (h *story) writeTwoHistories(c, colleague *station, first, second func()) {
+func (h *story) writeTwoHistories(c, colleague *installation, first, second func()) {
 	h.catchUp()
 	rollBack := h.snapshot(c)
 	first()
@@ -237,12 +237,12 @@ func (h *story) writeTwoHistories(c, colleague *station, first, second func()) {
 	h.wait(day + time.Hour)
 }
 
-func (h *story) isToldOfMissingWork(c *station) bool {
+func (h *story) isToldOfMissingWork(c *installation) bool {
 	return slices.ContainsFunc(h.tasks(c), func(t command.Task) bool { return t.Kind == "work_missing" })
 }
 
 // enterAgain lets a person repeat the work that is missing, but only if Settle has told them to.
-func (h *story) enterAgain(c *station, facts []*fact) {
+func (h *story) enterAgain(c *installation, facts []*fact) {
 	if !h.isToldOfMissingWork(c) {
 		return
 	}
@@ -260,7 +260,7 @@ func (h *story) someDays() time.Duration  { return time.Duration(2+h.rand.IntN(4
 func (h *story) someYears() time.Duration { return time.Duration(1+h.rand.IntN(10)) * 365 * day }
 
 // nodeAhead passes an incident and other work through a node for which they have long expired.
-func (h *story) nodeAhead(*station) {
+func (h *story) nodeAhead(*installation) {
 	h.setClock(h.node, h.someYears()+core.ArrivalKept*day)
 	h.reportIncident(h.leads[0], h.guests[0])
 	h.connect(h.leads...)
@@ -268,14 +268,14 @@ func (h *story) nodeAhead(*station) {
 	h.setClock(h.node, 0)
 }
 
-func (h *story) setClock(c *station, skew time.Duration) {
+func (h *story) setClock(c *installation, skew time.Duration) {
 	h.shut(c)
 	c.skew = skew
 	h.note("%s starts with the date %s", c.name, core.DateOf(c.now()))
 	h.start(c)
 }
 
-func (h *story) wrongClock(c *station, skew time.Duration) {
+func (h *story) wrongClock(c *installation, skew time.Duration) {
 	h.workAround(c)
 	h.setClock(c, skew)
 	switch h.rand.IntN(4) {
@@ -291,13 +291,13 @@ func (h *story) wrongClock(c *station, skew time.Duration) {
 }
 
 // yearOff leaves a computer off while a guest is erased and the details in bookings expire.
-func (h *story) yearOff(c *station) {
+func (h *story) yearOff(c *installation) {
 	if c == h.node {
 		c = oneOf(h, h.leads)
 	}
 	h.workAround(c)
 	h.note("%s is switched off", c.name)
-	lead := find(h.leads, func(lead *station) bool { return lead != c })
+	lead := find(h.leads, func(lead *installation) bool { return lead != c })
 	if g := oneOf(h, h.guests); g.erased == nil && g.room != nil {
 		h.erase(lead, g)
 		h.connect(lead)
@@ -326,14 +326,14 @@ func (h *story) yearOff(c *station) {
 	}
 }
 
-func (h *story) inFile(c *station, use func(*db.Conn) error) {
+func (h *story) inFile(c *installation, use func(*db.Conn) error) {
 	file := must(db.Connect(c.file(), ""))(h)
 	h.ok(errors.Join(use(file), file.Close()))
 }
 
 // upgrade undoes a departure while the room's keeper has an old version, which stores that entry but does not answer it.
 // A store without its key does the same. The keeper and another computer then find files that older rules made.
-func (h *story) upgrade(c *station) {
+func (h *story) upgrade(c *installation) {
 	r, lead := h.newRoom(), oneOf(h, h.leads)
 	keeper, g := h.keeperOf(r), h.book(lead, r, 0)
 	booking := h.bookingOf(lead, g).Booking
@@ -351,7 +351,7 @@ func (h *story) upgrade(c *station) {
 	h.shut(keeper)
 	h.ok(os.Rename(aside, keys))
 
-	for _, c := range []*station{keeper, c} {
+	for _, c := range []*installation{keeper, c} {
 		h.note("%s is upgraded", c.name)
 		h.shut(c)
 		h.inFile(c, func(file *db.Conn) error { return file.Script(`UPDATE meta SET rules = rules - 1`) })

@@ -18,10 +18,10 @@ import (
 // fact is something that Settle said was saved, as a line that its readers must find. See [story.read].
 type fact struct {
 	text    string
-	by      *station
+	by      *installation
 	command func() command.Command // made from what is on the screen; nil if it follows from another fact
 	at      time.Time
-	readers []*station
+	readers []*installation
 	about   *guest // whose erasure removes it
 	bedOf   *guest // whose booking must still hold its nights
 	kept    int    // days until it expires; 0 for never
@@ -35,13 +35,13 @@ type fact struct {
 
 type room struct {
 	title string
-	host  *station
+	host  *installation
 }
 
 // guest is an arrival with at most one booking, which its room and dates identify.
 type guest struct {
 	name      string
-	lead      *station
+	lead      *installation
 	entered   time.Time
 	room      *room
 	dates     core.Range
@@ -70,7 +70,7 @@ func (g *guest) has(b bookings.BookingRow) bool {
 }
 
 // loseUnshared notes that a computer's folder has gone, except for a copy that was made when there were so many facts.
-func (h *story) loseUnshared(c *station, copied int) {
+func (h *story) loseUnshared(c *installation, copied int) {
 	for _, f := range h.facts[copied:] {
 		f.mayBeLost = f.mayBeLost || f.by == c && !f.shared
 	}
@@ -81,7 +81,7 @@ func hasBed(b bookings.BookingRow) bool {
 }
 
 // read counts the lines that a person can read on a computer, decrypted.
-func (h *story) read(c *station) map[string]int {
+func (h *story) read(c *installation) map[string]int {
 	s, lines := h.store(c), map[string]int{}
 	for _, r := range h.roomsOn(c) {
 		lines[r.Title]++
@@ -114,13 +114,13 @@ func (h *story) read(c *station) map[string]int {
 }
 
 // expected says how often a person must find a fact, at least and at most.
-func (h *story) expected(f *fact, c *station) (least, most int) {
+func (h *story) expected(f *fact, c *installation) (least, most int) {
 	age, kept := time.Since(f.at), time.Duration(f.kept)*day
 	erased := f.about != nil && f.about.erased != nil
 	switch {
 	case erased && !f.about.erased.mayBeLost:
 		return 0, 0
-	case !slices.ContainsFunc(f.readers, func(reader *station) bool { return reader.name == c.name }):
+	case !slices.ContainsFunc(f.readers, func(reader *installation) bool { return reader.name == c.name }):
 		return 0, 1
 	case kept > 0 && age > kept+latestNight:
 		return 0, 0
@@ -223,7 +223,7 @@ func (h *story) verify() {
 }
 
 // runs returns everything that a computer would send to another.
-func (h *story) runs(c *station) (all []*oplog.Run) {
+func (h *story) runs(c *installation) (all []*oplog.Run) {
 	s := h.store(c)
 	for _, log := range must(s.Heads(h.Context()))(h) {
 		h.ok(s.Runs(h.Context(), oplog.Range{Device: log.Device, From: 1, To: log.Seq}, func(run *oplog.Run) error {
@@ -234,7 +234,7 @@ func (h *story) runs(c *station) (all []*oplog.Run) {
 	return all
 }
 
-func (h *story) privateParts(c *station) (all []oplog.Place) {
+func (h *story) privateParts(c *installation) (all []oplog.Place) {
 	for _, run := range h.runs(c) {
 		for i, record := range run.Records {
 			if len(record.Private) > 0 {

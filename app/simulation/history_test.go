@@ -33,8 +33,8 @@ const (
 // story is one history: a small trust whose computers suffer mishaps, with a model of what its people have saved.
 type story struct {
 	*year
-	node, coordinator *station
-	leads, hosts      []*station
+	node, coordinator *installation
+	leads, hosts      []*installation
 	named             bool   // the node manages the calendars
 	drive             *drive // nil if the desktops call the node
 
@@ -123,7 +123,7 @@ func playHistory(t *testing.T, seed uint64, hand []accident) {
 		if h.oneIn(3) {
 			h.wait(time.Duration(1+h.rand.IntN(5)) * time.Hour)
 		}
-		c := oneOf(h, slices.Concat(h.leads, h.hosts, []*station{h.coordinator, h.node, h.node}))
+		c := oneOf(h, slices.Concat(h.leads, h.hosts, []*installation{h.coordinator, h.node, h.node}))
 		h.note("MISHAP %s (%s)", a, c.name)
 		a.play(h, c)
 		h.followAdvice()

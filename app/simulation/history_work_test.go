@@ -19,8 +19,8 @@ import (
 const address = "1 Mill Lane, Guildford GU1 3XX"
 
 // work lets people do a few things, and mostly connect before and after. A computer that is named twice does more.
-func (h *story) work(steps int, among ...*station) {
-	among = slices.DeleteFunc(slices.Clone(among), func(c *station) bool { return c == h.node })
+func (h *story) work(steps int, among ...*installation) {
+	among = slices.DeleteFunc(slices.Clone(among), func(c *installation) bool { return c == h.node })
 	for range steps {
 		c := oneOf(h, among)
 		if !h.oneIn(4) {
@@ -34,7 +34,7 @@ func (h *story) work(steps int, among ...*station) {
 }
 
 // act lets a person answer what is waiting on their own screen, and do one more thing.
-func (h *story) act(c *station) {
+func (h *story) act(c *installation) {
 	if c == h.node {
 		return
 	}
@@ -74,7 +74,7 @@ func (h *story) act(c *station) {
 }
 
 // try runs a command. Settle may refuse it, because the person then knows that nothing was saved.
-func (h *story) try(c *station, what string, command command.Command) (began core.ID, saved bool) {
+func (h *story) try(c *installation, what string, command command.Command) (began core.ID, saved bool) {
 	h.Helper()
 	r, err := h.store(c).Do(h.Context(), command)
 	if err == nil {
@@ -92,7 +92,7 @@ func (h *story) try(c *station, what string, command command.Command) (began cor
 }
 
 // save runs a command and adds its result to the model. It returns nil after a refusal.
-func (h *story) save(c *station, command func() command.Command, f fact) *fact {
+func (h *story) save(c *installation, command func() command.Command, f fact) *fact {
 	h.Helper()
 	f.command = command
 	if _, saved := h.try(c, f.text, command()); !saved {
@@ -101,17 +101,19 @@ func (h *story) save(c *station, command func() command.Command, f fact) *fact {
 	return h.remember(c, f)
 }
 
-func (h *story) remember(c *station, f fact) *fact {
+func (h *story) remember(c *installation, f fact) *fact {
 	f.by, f.at = c, time.Now()
 	h.facts = append(h.facts, &f)
 	return &f
 }
 
-func (h *story) staff() []*station { return append(slices.Clone(h.leads), h.coordinator) }
+func (h *story) staff() []*installation { return append(slices.Clone(h.leads), h.coordinator) }
 
-func (h *story) bothSides(g *guest) []*station { return append(slices.Clone(h.leads), g.room.host) }
+func (h *story) bothSides(g *guest) []*installation {
+	return append(slices.Clone(h.leads), g.room.host)
+}
 
-func (h *story) listRoom(c *station) {
+func (h *story) listRoom(c *installation) {
 	r := &room{title: fmt.Sprint("Room ", len(h.rooms)), host: c}
 	list := func() command.Command {
 		home, _ := h.try(c, "a home", rooms.AddHome{LodgerLimit: 2, Address: address})
@@ -124,7 +126,7 @@ func (h *story) listRoom(c *station) {
 	}
 }
 
-func (h *story) enterGuest(c *station) *guest {
+func (h *story) enterGuest(c *installation) *guest {
 	g, record := &guest{lead: c, entered: time.Now()}, arrival(time.Now(), 10)
 	record.Personal.Family = fmt.Sprint("Guest", len(h.guests))
 	g.name = record.Personal.Given + " " + record.Personal.Family
@@ -136,7 +138,7 @@ func (h *story) enterGuest(c *station) *guest {
 	return g
 }
 
-func (h *story) requestRoom(c *station, g *guest, r *room, inDays int) bool {
+func (h *story) requestRoom(c *installation, g *guest, r *room, inDays int) bool {
 	from := today() + core.Date(inDays)
 	if from < core.DateOf(c.now()) {
 		return false // by this computer's date, that would be recording a past stay
@@ -155,7 +157,7 @@ func (h *story) requestRoom(c *station, g *guest, r *room, inDays int) bool {
 	return true
 }
 
-func (h *story) accept(c *station, g *guest) bool {
+func (h *story) accept(c *installation, g *guest) bool {
 	command := func() command.Command {
 		accept := bookings.AcceptBooking{Booking: h.bookingOf(c, g).Booking}
 		if c.name != g.room.host.name {
@@ -166,18 +168,18 @@ func (h *story) accept(c *station, g *guest) bool {
 	return h.save(c, command, fact{text: g.booking() + isAccepted, readers: h.bothSides(g), bedOf: g, lapses: true}) != nil
 }
 
-func (h *story) confirm(c *station, g *guest) bool {
-	theCommand := func() command.Command { return bookings.ConfirmBooking{Booking: h.bookingOf(c, g).Booking} }
-	if h.save(c, theCommand, fact{text: g.booking() + isConfirmed, readers: h.bothSides(g), bedOf: g}) == nil {
+func (h *story) confirm(c *installation, g *guest) bool {
+	confirmation := func() command.Command { return bookings.ConfirmBooking{Booking: h.bookingOf(c, g).Booking} }
+	if h.save(c, confirmation, fact{text: g.booking() + isConfirmed, readers: h.bothSides(g), bedOf: g}) == nil {
 		return false
 	}
 	const kept = core.BookingKept
-	h.remember(c, fact{text: g.booking() + " is for " + g.name, readers: []*station{g.room.host}, bedOf: g, about: g, kept: kept})
+	h.remember(c, fact{text: g.booking() + " is for " + g.name, readers: []*installation{g.room.host}, bedOf: g, about: g, kept: kept})
 	h.remember(c, fact{text: g.booking() + " is at " + address, readers: h.leads, bedOf: g, kept: kept})
 	return true
 }
 
-func (h *story) cancel(c *station, g *guest) {
+func (h *story) cancel(c *installation, g *guest) {
 	command := func() command.Command {
 		b := h.bookingOf(c, g)
 		if b.State == core.StateRequested && b.Side != core.SideHost {
@@ -194,7 +196,7 @@ func (h *story) cancel(c *station, g *guest) {
 	}
 }
 
-func (h *story) writeMessage(c *station, g *guest) bool {
+func (h *story) writeMessage(c *installation, g *guest) bool {
 	text := fmt.Sprint("Message ", len(h.facts), " about ", g.name)
 	letter := func() command.Command {
 		return bookings.WriteLetter{About: h.bookingOf(c, g).Booking, Text: text}
@@ -202,7 +204,7 @@ func (h *story) writeMessage(c *station, g *guest) bool {
 	return h.save(c, letter, fact{text: text, readers: h.bothSides(g), about: g, kept: core.BookingKept}) != nil
 }
 
-func (h *story) reportIncident(c *station, g *guest) {
+func (h *story) reportIncident(c *installation, g *guest) {
 	text := fmt.Sprint("Incident ", len(h.facts))
 	report := func() command.Command {
 		return safety.Report{Booking: h.bookingOf(c, g).Booking, Kind: safety.KindHome, Text: text}
@@ -210,16 +212,16 @@ func (h *story) reportIncident(c *station, g *guest) {
 	h.save(c, report, fact{text: text, readers: h.staff(), kept: core.ArrivalKept})
 }
 
-func (h *story) erase(c *station, g *guest) {
+func (h *story) erase(c *installation, g *guest) {
 	h.cancel(c, g)
 	command := func() command.Command { return amend.EraseSubject{Subject: h.arrivalID(c, g)} }
 	g.erased = h.save(c, command, fact{text: "the erasure of " + g.name})
 }
 
 // book takes a new guest through to a confirmed bed and a message from the host. Nothing may be refused.
-func (h *story) book(lead *station, r *room, inDays int) *guest {
+func (h *story) book(lead *installation, r *room, inDays int) *guest {
 	h.Helper()
-	step := func(saved bool, next ...*station) {
+	step := func(saved bool, next ...*installation) {
 		h.Helper()
 		if !saved {
 			h.Fatalf("work cannot continue: %s", h.diary[len(h.diary)-1])
@@ -246,19 +248,19 @@ func find[T any](all []T, is func(T) bool) (found T) {
 	return found
 }
 
-func (h *story) roomsOn(c *station) []rooms.RoomRow {
+func (h *story) roomsOn(c *installation) []rooms.RoomRow {
 	return must(h.store(c).Rooms(h.Context(), rooms.RoomFilter{}))(h)
 }
 
-func (h *story) arrivalsOn(c *station) []guests.ArrivalRow {
+func (h *story) arrivalsOn(c *installation) []guests.ArrivalRow {
 	return must(h.store(c).Arrivals(h.Context(), guests.ArrivalFilter{Closed: true}))(h)
 }
 
-func (h *story) bookingsOn(c *station) []bookings.BookingRow {
+func (h *story) bookingsOn(c *installation) []bookings.BookingRow {
 	return must(h.store(c).Bookings(h.Context(), bookings.BookingFilter{}))(h)
 }
 
-func (h *story) roomID(c *station, r *room) core.ID {
+func (h *story) roomID(c *installation, r *room) core.ID {
 	return find(h.roomsOn(c), func(row rooms.RoomRow) bool { return row.Title == r.title }).Room
 }
 
@@ -266,10 +268,10 @@ func (h *story) roomDetail(r *room) rooms.RoomDetail {
 	return must(h.store(r.host).RoomDetail(h.Context(), h.roomID(r.host, r)))(h)
 }
 
-func (h *story) arrivalID(c *station, g *guest) core.ID {
+func (h *story) arrivalID(c *installation, g *guest) core.ID {
 	return find(h.arrivalsOn(c), func(row guests.ArrivalRow) bool { return row.Name == g.name }).Arrival
 }
 
-func (h *story) bookingOf(c *station, g *guest) bookings.BookingRow {
+func (h *story) bookingOf(c *installation, g *guest) bookings.BookingRow {
 	return find(h.bookingsOn(c), g.has)
 }

@@ -209,27 +209,27 @@ func stormOverStores(t *testing.T, seed uint64) {
 // whether they could.
 func (s *stored) anything(w *simnet.World) bool {
 	ctx := s.t.Context()
-	theRooms, err := s.store.Rooms(ctx, rooms.RoomFilter{Limit: 20})
+	listed, err := s.store.Rooms(ctx, rooms.RoomFilter{Limit: 20})
 	guests, err2 := s.store.Arrivals(ctx, guests.ArrivalFilter{Limit: 20})
-	theBookings, err3 := s.store.Bookings(ctx, bookings.BookingFilter{Limit: 20})
+	booked, err3 := s.store.Bookings(ctx, bookings.BookingFilter{Limit: 20})
 	if err := errors.Join(err, err2, err3); err != nil {
 		s.t.Error(err)
 		return false
 	}
 	can := []command.Command{arrival(w.Now(), 5+w.Rand().IntN(20))}
-	if len(theRooms) < 4 {
+	if len(listed) < 4 {
 		can = append(can, rooms.AddHome{LodgerLimit: 2, Address: "1 Mill Lane, Guildford GU1 3XX"})
 	}
-	for _, r := range theRooms {
+	for _, r := range listed {
 		from := core.DateOf(w.Now()) + core.Date(5+w.Rand().IntN(9))
 		nights := core.Range{From: from, To: from + 5}
 		can = append(can, rooms.BlockDates{Room: r.Room, Ranges: []core.Range{nights}}, rooms.TakeKeeper{Room: r.Room})
 		for _, g := range guests {
 			can = append(can, bookings.RequestBooking{Room: r.Room, Arrivals: []core.ID{g.Arrival}, Dates: nights},
-				bookings.CallHosts{Arrivals: []core.ID{g.Arrival}, Nights: nights, Rooms: []core.ID{r.Room, theRooms[0].Room}}, amend.EraseSubject{Subject: g.Arrival})
+				bookings.CallHosts{Arrivals: []core.ID{g.Arrival}, Nights: nights, Rooms: []core.ID{r.Room, listed[0].Room}}, amend.EraseSubject{Subject: g.Arrival})
 		}
 	}
-	for _, b := range theBookings {
+	for _, b := range booked {
 		can = append(can, bookings.AcceptBooking{Booking: b.Booking}, bookings.ConfirmBooking{Booking: b.Booking},
 			bookings.CancelBooking{Booking: b.Booking, Reason: core.ReasonPlansChanged})
 	}

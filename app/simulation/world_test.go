@@ -107,7 +107,7 @@ const mallory = "Mallory's"
 
 func (w *world) found() {
 	start := markettest.Start.Add(-50 * time.Hour)
-	w.memo.watch = func(*theMembers, *folded) {}
+	w.memo.watch = func(*membership, *folded) {}
 	for i, p := range people {
 		disk := replicatest.New(w.verify)
 		disk.Keep()

@@ -24,8 +24,8 @@ import (
 	"settle.example/settle/sync/replica"
 )
 
-// station is a data folder at an address.
-type station struct {
+// installation is a data folder at an address.
+type installation struct {
 	name, dir, host string
 	machine         string // its hardware's ID; empty if Settle cannot tell
 	skew            time.Duration
@@ -35,23 +35,25 @@ type station struct {
 	session         *replication.Session // nil unless it stays connected through a change of key
 }
 
-func (c *station) now() time.Time          { return time.Now().Add(c.skew) }
-func (c *station) options() sqlite.Options { return sqlite.Options{Now: c.now, MachineID: c.machine} }
-func (c *station) address() string         { return c.host + ":7946" }
+func (c *installation) now() time.Time { return time.Now().Add(c.skew) }
+func (c *installation) options() sqlite.Options {
+	return sqlite.Options{Now: c.now, MachineID: c.machine}
+}
+func (c *installation) address() string { return c.host + ":7946" }
 
 func (y *year) newHost() string {
 	y.hosts++
 	return fmt.Sprintf("10.0.%d.%d", y.hosts/200, 1+y.hosts%200)
 }
 
-func (y *year) newComputer(kind string) *station {
-	c := &station{name: fmt.Sprint(kind, " ", len(y.all)), dir: y.TempDir(), host: y.newHost()}
+func (y *year) newComputer(kind string) *installation {
+	c := &installation{name: fmt.Sprint(kind, " ", len(y.all)), dir: y.TempDir(), host: y.newHost()}
 	y.all = append(y.all, c)
 	return c
 }
 
 // store switches a computer on.
-func (y *year) store(c *station) *sqlite.Store {
+func (y *year) store(c *installation) *sqlite.Store {
 	if c.open == nil {
 		var err error
 		c.open, err = sqlite.Open(y.Context(), c.dir, c.options())
@@ -60,7 +62,7 @@ func (y *year) store(c *station) *sqlite.Store {
 	return c.open
 }
 
-func (y *year) shut(c *station) {
+func (y *year) shut(c *installation) {
 	if c.session != nil {
 		c.session.Close()
 	}
@@ -103,7 +105,7 @@ func (l fillable) Store(ctx context.Context, runs []*oplog.Run) (replica.Stored,
 	return l.Log.Store(ctx, runs)
 }
 
-func (y *year) serve(n *station) {
+func (y *year) serve(n *installation) {
 	var err error
 	n.node, err = replication.Start(y.Context(), y.store(n), replication.Options{Listen: n.address(), AlwaysOn: true, Tune: func(g *gossip.Config) {
 		g.Network, g.Log, g.Limits = y.net.Machine(n.host), fillable{g.Log, &n.full}, gossip.Loopback().Limits
@@ -112,7 +114,7 @@ func (y *year) serve(n *station) {
 }
 
 // sync does what settlectl sync --once does.
-func (y *year) sync(c *station, peers ...gossip.Address) (replication.Status, bool) {
+func (y *year) sync(c *installation, peers ...gossip.Address) (replication.Status, bool) {
 	defer y.shut(c)
 	status, done, err := replication.SyncOnce(y.Context(), y.store(c), replication.Options{Clock: c.now, Peers: peers, Tune: func(g *gossip.Config) {
 		g.Network = y.net.Machine(c.host)
@@ -122,7 +124,7 @@ func (y *year) sync(c *station, peers ...gossip.Address) (replication.Status, bo
 }
 
 // share is a sync that has to succeed.
-func (y *year) share(c *station, peers ...gossip.Address) replication.Status {
+func (y *year) share(c *installation, peers ...gossip.Address) replication.Status {
 	y.Helper()
 	status, done := y.sync(c, peers...)
 	if !done {
@@ -133,7 +135,7 @@ func (y *year) share(c *station, peers ...gossip.Address) replication.Status {
 }
 
 // refused is a sync that has to fail for a cause.
-func (y *year) refused(c *station, cause replication.Trouble) replication.Status {
+func (y *year) refused(c *installation, cause replication.Trouble) replication.Status {
 	y.Helper()
 	status, done := y.sync(c)
 	expect.Equal(y, done, false)
@@ -141,14 +143,14 @@ func (y *year) refused(c *station, cause replication.Trouble) replication.Status
 	return status
 }
 
-func (y *year) do(c *station, command command.Command) core.ID {
+func (y *year) do(c *installation, command command.Command) core.ID {
 	y.Helper()
 	r, err := y.store(c).Do(y.Context(), command)
 	y.ok(err)
 	return append(r.Began, core.ID{})[0]
 }
 
-func (y *year) me(c *station) command.Me {
+func (y *year) me(c *installation) command.Me {
 	me, err := y.store(c).Me(y.Context())
 	y.ok(err)
 	return me
@@ -169,7 +171,7 @@ func (y *year) invite(who members.InvitePerson) replication.Invitation {
 	return replication.Invitation{Invitation: i}
 }
 
-func (y *year) join(c *station, i replication.Invitation) {
+func (y *year) join(c *installation, i replication.Invitation) {
 	y.shut(c)
 	var err error
 	c.open, err = replication.Join(y.Context(), c.dir, i, c.options())
@@ -201,14 +203,14 @@ func (y *year) newNode(host string) {
 }
 
 // destroy takes a computer away for good.
-func (y *year) destroy(c *station) {
+func (y *year) destroy(c *installation) {
 	y.shut(c)
-	is := func(other *station) bool { return other == c }
+	is := func(other *installation) bool { return other == c }
 	y.desks, y.nodes = slices.DeleteFunc(y.desks, is), slices.DeleteFunc(y.nodes, is)
 }
 
 // image is a copy of a computer's folder as it is now.
-func (y *year) image(c *station) string {
+func (y *year) image(c *installation) string {
 	y.shut(c)
 	dir := y.TempDir()
 	y.ok(os.CopyFS(dir, os.DirFS(c.dir)))
@@ -216,11 +218,11 @@ func (y *year) image(c *station) string {
 }
 
 // record enters a newcomer who has to be there in the end.
-func (y *year) record(c *station) core.ID { return y.enter(c, 1) }
+func (y *year) record(c *installation) core.ID { return y.enter(c, 1) }
 
 // enter records a newcomer who must exist so many times in the end. A unique landing time identifies each, since ids
 // may change.
-func (y *year) enter(c *station, times int) core.ID {
+func (y *year) enter(c *installation, times int) core.ID {
 	y.Helper()
 	y.landings++
 	a := arrival(time.Now().Truncate(24*time.Hour).Add(time.Duration(y.landings)*time.Minute), 30)
@@ -230,7 +232,7 @@ func (y *year) enter(c *station, times int) core.ID {
 }
 
 // list lists a room with a photo.
-func (y *year) list(c *station) core.ID {
+func (y *year) list(c *installation) core.ID {
 	home := y.do(c, rooms.AddHome{LodgerLimit: 2, Address: "1 Mill Lane, Guildford GU1 3XX"})
 	room := y.do(c, listing(home, core.DateOf(time.Now())))
 	jpeg := slices.Repeat(room[:], 8000)
@@ -251,7 +253,7 @@ func (y *year) request(room core.ID) core.ID {
 }
 
 // agree has a request accepted and confirmed. The guest must keep that bed.
-func (y *year) agree(host *station, booking core.ID) {
+func (y *year) agree(host *installation, booking core.ID) {
 	y.share(host)
 	y.do(host, bookings.AcceptBooking{Booking: booking})
 	y.share(host)
@@ -261,4 +263,4 @@ func (y *year) agree(host *station, booking core.ID) {
 	y.stays = append(y.stays, booking)
 }
 
-func at(node *station) gossip.Address { return gossip.Address{Address: node.address()} }
+func at(node *installation) gossip.Address { return gossip.Address{Address: node.address()} }

@@ -14,7 +14,7 @@ import (
 )
 
 // seekVolunteer starts a search whose entries all name each other, and returns a check that it has survived a mishap.
-func (y *year) seekVolunteer(c *station) (survived func()) {
+func (y *year) seekVolunteer(c *installation) (survived func()) {
 	name := fmt.Sprint("Chipo ", y.landings)
 	offer := y.do(c, volunteers.MakeOffer{Facts: core.OfferFacts{Kind: core.OfferExam, Capacity: 1}})
 	who := y.do(c, arrivals.RecordColleague{Personal: core.Personal{Given: name}})

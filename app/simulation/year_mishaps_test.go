@@ -20,7 +20,7 @@ import (
 type mishap struct {
 	name  string
 	times int
-	play  func(*year, *station)
+	play  func(*year, *installation)
 }
 
 var mishaps = []mishap{
@@ -58,14 +58,14 @@ func (y *year) remove(c members.RevokeDevice) {
 }
 
 // repair runs the command that a task offers.
-func (y *year) repair(c *station, kind core.TaskKind) {
+func (y *year) repair(c *installation, kind core.TaskKind) {
 	task := y.mustRead(c, kind)
 	y.do(c, task.Ways()[0].Do)
 	y.share(c)
 }
 
 // goes lets a computer work and share until nothing waits, and takes it away at that moment.
-func (y *year) goes(c *station) command.Me {
+func (y *year) goes(c *installation) command.Me {
 	y.share(y.registrar)
 	y.record(c)
 	y.list(c)
@@ -74,14 +74,14 @@ func (y *year) goes(c *station) command.Me {
 	return y.me(c)
 }
 
-func (y *year) lost(c *station) {
+func (y *year) lost(c *installation) {
 	was := y.goes(c)
 	y.remove(members.RevokeDevice{Device: was.Device, Reason: core.ReasonLost})
 	y.repair(y.registrar, command.TaskKeeperGone)
 	y.newDesk(members.InvitePerson{Person: was.Person})
 }
 
-func (y *year) stolen(c *station) {
+func (y *year) stolen(c *installation) {
 	was, since := y.goes(c), core.InstantOf(time.Now())
 	y.later(time.Hour)
 	c.skew = -2 * time.Hour // the thief backdates
@@ -97,7 +97,7 @@ func (y *year) stolen(c *station) {
 	y.repair(y.registrar, command.TaskKeeperGone)
 }
 
-func (y *year) mistaken(c *station) {
+func (y *year) mistaken(c *installation) {
 	y.share(y.registrar)
 	y.record(c)
 	y.share(c)
@@ -112,7 +112,7 @@ func (y *year) mistaken(c *station) {
 	survived()
 }
 
-func (y *year) setBack(c *station) {
+func (y *year) setBack(c *installation) {
 	room := y.list(c)
 	y.share(c)
 	first, second := y.request(room), y.request(room)
@@ -134,13 +134,13 @@ func (y *year) setBack(c *station) {
 }
 
 // only keeps the nodes apart from each other, and a computer from all but one of them.
-func (y *year) only(c, node *station) {
+func (y *year) only(c, node *installation) {
 	y.net.Cut(func(a, b string) bool {
 		return a != b && (a != c.host || b != node.host) && (b != c.host || a != node.host)
 	})
 }
 
-func (y *year) forked(c *station) {
+func (y *year) forked(c *installation) {
 	y.share(c)
 	morning := y.image(c)
 	y.only(c, y.nodes[0])
@@ -162,20 +162,20 @@ func (y *year) forked(c *station) {
 	y.repair(y.registrar, command.TaskWriteAgain)
 }
 
-func (y *year) copied(c *station) {
+func (y *year) copied(c *installation) {
 	y.record(c)
 	twin := y.newComputer("copy")
 	twin.dir = y.image(c)
 	y.desks = append(y.desks, twin)
 	for range 2 {
-		for _, either := range []*station{c, twin} {
+		for _, either := range []*installation{c, twin} {
 			y.record(either)
 			y.share(either)
 		}
 	}
 }
 
-func (y *year) roles(c *station) {
+func (y *year) roles(c *installation) {
 	y.share(c)
 	y.share(y.registrar)
 	was := y.me(c)
@@ -189,9 +189,9 @@ func (y *year) roles(c *station) {
 	}
 }
 
-func (y *year) laterNode() *station { return y.nodes[1+y.rand.IntN(len(y.nodes)-1)] }
+func (y *year) laterNode() *installation { return y.nodes[1+y.rand.IntN(len(y.nodes)-1)] }
 
-func (y *year) nodeDies(c *station) {
+func (y *year) nodeDies(c *installation) {
 	n := y.laterNode()
 	y.share(y.registrar, at(n))
 	was := y.me(n)
@@ -205,7 +205,7 @@ func (y *year) nodeDies(c *station) {
 	y.newNode(y.newHost())
 }
 
-func (y *year) nodeMoves(c *station) {
+func (y *year) nodeMoves(c *installation) {
 	n := y.laterNode()
 	y.shut(n)
 	n.host = y.newHost()
@@ -217,7 +217,7 @@ func (y *year) nodeMoves(c *station) {
 	y.share(c)
 }
 
-func (y *year) nodeReplaced(c *station) {
+func (y *year) nodeReplaced(c *installation) {
 	y.share(c)
 	y.share(y.registrar)
 	old := y.nodes[0]
@@ -235,7 +235,7 @@ func (y *year) nodeReplaced(c *station) {
 	y.share(c)
 }
 
-func (y *year) diskFull(c *station) {
+func (y *year) diskFull(c *installation) {
 	for _, n := range y.nodes {
 		n.full.Store(true)
 	}
@@ -250,7 +250,7 @@ func (y *year) diskFull(c *station) {
 	y.share(c)
 }
 
-func (y *year) hoursOff(c *station) {
+func (y *year) hoursOff(c *installation) {
 	y.share(c)
 	c.skew = time.Duration(2+y.rand.IntN(19)) * time.Hour * time.Duration(1-2*y.rand.IntN(2))
 	y.record(c)
@@ -261,14 +261,14 @@ func (y *year) hoursOff(c *station) {
 	y.mustRead(c, command.TaskClock)
 	y.shut(c)
 	c.skew = 0
-	for _, right := range []*station{y.registrar, c} {
+	for _, right := range []*installation{y.registrar, c} {
 		if status := y.share(right); status.Clock.Ahead != 0 {
 			y.Errorf("%s has the right time and is told %+v", right.name, status.Clock)
 		}
 	}
 }
 
-func (y *year) yearsOff(*station) {
+func (y *year) yearsOff(*installation) {
 	c := y.newComputer("desktop")
 	c.skew = 3 * 365 * 24 * time.Hour
 	y.join(c, y.invite(y.colleague()))
@@ -282,10 +282,10 @@ func (y *year) yearsOff(*station) {
 	y.desks = append(y.desks, c)
 }
 
-func (y *year) usedTwice(*station) {
+func (y *year) usedTwice(*installation) {
 	first, second := y.newComputer("desktop"), y.newComputer("desktop")
 	i := y.invite(y.colleague())
-	for n, c := range []*station{first, second} { // each at a node that has not heard of the other
+	for n, c := range []*installation{first, second} { // each at a node that has not heard of the other
 		y.only(c, y.nodes[n])
 		y.join(c, i)
 		y.share(c, at(y.nodes[n]))
@@ -306,7 +306,7 @@ func (y *year) usedTwice(*station) {
 	y.shut(first)
 }
 
-func (y *year) registrarLost(c *station) {
+func (y *year) registrarLost(c *installation) {
 	y.record(y.registrar)
 	y.share(y.registrar)
 	was := y.me(y.registrar)

@@ -38,12 +38,12 @@ type year struct {
 	rand      *rand.Rand
 	net       *memnet.Net
 	recovery  string
-	registrar *station
-	desks     []*station // of people who lead and host
-	homes     []*station // of people who only host, and seldom connect
-	nodes     []*station // the first keeps its address
-	all       []*station // those that are gone too
-	hosts     int        // addresses given out
+	registrar *installation
+	desks     []*installation // of people who lead and host
+	homes     []*installation // of people who only host, and seldom connect
+	nodes     []*installation // the first keeps its address
+	all       []*installation // those that are gone too
+	hosts     int             // addresses given out
 
 	diary    []string
 	arrivals map[core.Instant]int // by landing: how often each must be there in the end
@@ -81,7 +81,7 @@ func TestEachMishapSoonAfterARemoval(t *testing.T) {
 				pass(time.Until(markettest.Start))
 				y.found(2, 2)
 				lost := y.anyDesk()
-				unaware := y.desks[slices.IndexFunc(y.desks, func(c *station) bool { return c != lost && c != y.registrar })]
+				unaware := y.desks[slices.IndexFunc(y.desks, func(c *installation) bool { return c != lost && c != y.registrar })]
 				y.lost(lost)
 				y.later(48 * time.Hour)
 				m.play(y, unaware)
@@ -166,7 +166,7 @@ func (y *year) ok(err error) {
 	}
 }
 
-func (y *year) anyDesk() *station { return y.desks[y.rand.IntN(len(y.desks))] }
+func (y *year) anyDesk() *installation { return y.desks[y.rand.IntN(len(y.desks))] }
 
 func (y *year) found(desks, nodes int) {
 	f, c := markettest.Founding(core.DateOf(time.Now())), y.newComputer("the founder")
@@ -204,7 +204,7 @@ func (y *year) inviteHosts(n int) {
 // check syncs all computers and compares their contents with the diary.
 func (y *year) check() {
 	y.later(time.Hour)
-	everybody := slices.Concat(y.desks, []*station{y.registrar}, y.homes)
+	everybody := slices.Concat(y.desks, []*installation{y.registrar}, y.homes)
 	for before := ""; before != y.digest(y.nodes[0]); {
 		before = y.digest(y.nodes[0])
 		for _, c := range everybody {
@@ -239,7 +239,7 @@ func (y *year) check() {
 		}
 	}
 	for _, id := range y.photos {
-		if !slices.ContainsFunc(y.nodes, func(n *station) bool {
+		if !slices.ContainsFunc(y.nodes, func(n *installation) bool {
 			_, here, err := y.store(n).Blob(y.Context(), id)
 			return here && err == nil
 		}) {
@@ -248,14 +248,14 @@ func (y *year) check() {
 	}
 }
 
-func (y *year) digest(c *station) string {
+func (y *year) digest(c *installation) string {
 	d, err := y.store(c).Digest(y.Context())
 	y.ok(err)
 	return d
 }
 
 // mustRead is a task of that kind among today's.
-func (y *year) mustRead(c *station, kind core.TaskKind) command.Task {
+func (y *year) mustRead(c *installation, kind core.TaskKind) command.Task {
 	y.Helper()
 	today, err := y.store(c).Today(y.Context())
 	y.ok(err)

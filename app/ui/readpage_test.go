@@ -1,17 +1,24 @@
-package ui
+package ui_test
 
 import (
 	"testing"
 
+	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
 )
 
-func TestConcernsAndIncidentsCannotBeCopied(t *testing.T) {
-	for route, want := range map[Route]xwidget.Copyable{
-		To(PageSpeakUp): xwidget.CopyNothing, To(PageIncident): xwidget.CopyNothing, To(PagePeople).Set("view", "incidents"): xwidget.CopyNothing,
-		To(PageArrival): xwidget.CopyContacts, To(PagePeople): xwidget.CopyAnything, To(PageNights): xwidget.CopyAnything,
-	} {
-		expect.Equal(t, route.copyable(), want, route)
+func TestOnlyContactsCanBeCopiedDuringABookingCall(t *testing.T) {
+	first := newBench(t, everything, ui.InlineWork())
+	for _, page := range []ui.Page{ui.PageFind, ui.PageBookings, ui.PageRoom} {
+		b := first.reopen(t)
+		b.Go(ui.To(page))
+		hangUp := b.Dialog("Phone Ann Lee", xwidget.NewText(xwidget.Body, "For you only"))
+		b.ReadPage()
+		expect.Lacks(t, b.over(), "Copy all text")
+		expect.Contains(t, b.over(), "You can only copy its title")
+		hangUp()
+		b.ReadPage()
+		expect.Contains(t, b.over(), "Copy all text")
 	}
 }

@@ -8,7 +8,11 @@ import (
 	"path/filepath"
 	"testing"
 
+	"fyne.io/fyne/v2"
+
 	"settle.example/settle/app/savefile"
+	"settle.example/settle/app/ui"
+	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/marketplace/core"
 )
 
@@ -45,4 +49,11 @@ func TestWhatWasThereStaysUnlessTheNewFileIsWhole(t *testing.T) {
 			}
 		})
 	}
+}
+
+func TestASavedFileCanBeOpenedButNotByUndo(t *testing.T) {
+	b := newBench(t, everything, ui.InlineWork())
+	ui.Saved(b.Shell, "The report is saved.", "report.csv")
+	b.w.keys.handlers[(&fyne.ShortcutUndo{}).ShortcutName()](&fyne.ShortcutUndo{})
+	uitest.Wants(t, b.w.Content(), "The report is saved.", "Open")
 }

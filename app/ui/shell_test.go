@@ -1,10 +1,15 @@
 package ui_test
 
 import (
+	"context"
+	"strings"
 	"sync"
 	"testing"
+	"time"
 
 	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/driver/desktop"
+	"fyne.io/fyne/v2/storage"
 	"fyne.io/fyne/v2/test"
 
 	"settle.example/settle/app/look"
@@ -13,7 +18,12 @@ import (
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
+	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/sqlite"
+	"settle.example/settle/marketplace/sqlite/storetest"
+	"settle.example/settle/marketplace/today"
 )
 
 // item is the entry of the navigation with a label.
@@ -168,4 +178,274 @@ func TestAScreenIsClosedOnlyOnceItIsLeft(t *testing.T) {
 	expect.Equal(t, left.closed, 0)
 	b.click("Leave page")
 	expect.Equal(t, left.closed, 1)
+}
+
+func TestAHostsBadgeCountsTodayAndRequestsToAnswer(t *testing.T) {
+	s := smallscheme.New(t)
+	host := s.Join("Hana Host", "RA2", core.RoleHost)
+	room := s.Room(host.Person)
+	s.Do(host, bookings.RecordRightToRent{Booking: s.Book(room, s.Guest("Ada", 1), 1)})
+	s.Request(room, s.Guest("Bola", 40), 40)
+	s.Book(s.Room(host.Person), s.Guest("Chi", 10), 10) // whose check can wait
+	all, err := host.Agenda(t.Context(), today.Query{})
+	expect.NoError(t, err)
+	expect.Equal(t, all.TotalTasks, 3)
+	expect.Equal(t, openBench(t, s, host, ui.InlineWork()).item("Home").Count, 2)
+}
+
+// store leaves it to the test to announce changes, because the store itself does so later and on another goroutine.
+type store struct {
+	*sqlite.Store
+	changed func(core.Change)
+}
+
+func (s *store) Subscribe(f func(core.Change)) func() {
+	s.changed = f
+	return func() { s.changed = nil }
+}
+
+// page is a screen with everything that a screen may have.
+type page struct {
+	route    ui.Route
+	title    string
+	unsaved  string
+	search   *xwidget.TextField
+	reloaded int
+	ran      int
+	closed   int
+	built    func()
+}
+
+func (p *page) Content() fyne.CanvasObject {
+	if p.built != nil {
+		p.built()
+	}
+	return xwidget.VBox(8, xwidget.NewText(xwidget.Title, "Page "+string(p.route.Page)), p.search)
+}
+
+func (p *page) Title() string { return p.title }
+
+func (p *page) Leave() string { return p.unsaved }
+
+func (p *page) Closed() { p.closed++ }
+
+func (p *page) Reload(core.Change) { p.reloaded++ }
+
+func (p *page) FocusSearch() {
+	if c := fyne.CurrentApp().Driver().CanvasForObject(p.search); c != nil {
+		c.Focus(p.search.FocusTarget())
+	}
+}
+
+func (p *page) Help() []ui.HelpSection {
+	return []ui.HelpSection{{Heading: "What this is", Body: "All about " + string(p.route.Page) + "."}}
+}
+
+func (p *page) Commands() []xwidget.Command {
+	return []xwidget.Command{{Title: "Wave a flag", Run: func() { p.ran++ }}}
+}
+
+// bench is a shell in a test window.
+type bench struct {
+	*ui.Shell
+	t      *testing.T
+	w      window
+	scheme *smallscheme.Scheme
+	user   *storetest.Computer
+	store  *store
+	page   *page // the present one
+	taken  []fyne.URI
+	keeps  bool // new pages can be shown again
+}
+
+// taker is a page that takes files.
+type taker struct {
+	*page
+	taken *[]fyne.URI
+}
+
+func (p *taker) Dropped(files []fyne.URI) { *p.taken = append(*p.taken, files...) }
+
+const everything = core.RoleHost | core.RoleVolunteer | core.RoleLead | core.RoleCoordinator | core.RoleRegistrar
+
+// newBench opens the window of a member of a new scheme.
+func newBench(t *testing.T, roles core.Roles, work *ui.Work) *bench {
+	t.Helper()
+	s := smallscheme.New(t)
+	if roles == everything {
+		s.Do(s.Founder, members.ChangeRoles{Person: s.Founder.Person, Org: "RA2", Roles: roles})
+		return openBench(t, s, s.Founder, work)
+	}
+	return openBench(t, s, s.Join("Siân Rees", "RA2", roles), work)
+}
+
+// colleaguesBench is for a user with every role, whom the founder can change or remove.
+func colleaguesBench(t *testing.T) *bench {
+	t.Helper()
+	s := smallscheme.New(t)
+	return openBench(t, s, s.Join("Siân Rees", "RA2", everything), ui.InlineWork())
+}
+
+// reopen opens a new window on the same store, for cases that change nothing in it.
+func (b *bench) reopen(t *testing.T) *bench {
+	t.Helper()
+	return openBench(t, b.scheme, b.user, ui.InlineWork())
+}
+
+// reopenAs is reopen for a user who now has other roles.
+func (b *bench) reopenAs(roles core.Roles) *bench {
+	b.t.Helper()
+	b.scheme.Do(b.scheme.Founder, members.ChangeRoles{Person: b.user.Person, Org: "RA2", Roles: roles})
+	return b.reopen(b.t)
+}
+
+// setRoles is the founder changing the user's organisation or roles.
+func (b *bench) setRoles(org string, roles core.Roles) {
+	b.t.Helper()
+	b.scheme.Do(b.scheme.Founder, members.ChangeRoles{Person: b.user.Person, Org: org, Roles: roles})
+	b.store.changed(core.Change{Kinds: []core.AggregateKind{core.AggregateSystem}, Subjects: []core.ID{b.user.Person}})
+}
+
+func openBench(t *testing.T, s *smallscheme.Scheme, user *storetest.Computer, work *ui.Work) *bench {
+	t.Helper()
+	uitest.Theme(look.Light)
+	fyne.CurrentApp().Clipboard().SetContent("")
+	t.Cleanup(work.Close)
+	b := &bench{t: t, w: newWindow(), scheme: s, user: user, store: &store{Store: user.Store}}
+	t.Cleanup(b.w.Close)
+	b.w.SetPadded(false)
+	b.w.Resize(fyne.NewSize(1280, 800))
+	makers := map[ui.Page]ui.Maker{}
+	for _, p := range []ui.Page{ui.PageHome, ui.PageFind, ui.PageRoom, ui.PageBookings, ui.PageListRoom, ui.PageSharing, ui.PageSpeakUp, ui.PageIncident} {
+		makers[p] = func(_ ui.Desk, r ui.Route) ui.Screen {
+			made := &page{route: r, search: xwidget.NewSearchField("")}
+			made.built = func() { b.page = made }
+			if !r.ID.IsZero() {
+				made.title = "Room in " + r.Get("town")
+			}
+			if r.Page == ui.PageSharing {
+				return &taker{made, &b.taken}
+			}
+			if b.keeps {
+				return keepable{made, b}
+			}
+			return made
+		}
+	}
+	me, err := user.Me(t.Context())
+	expect.NoError(t, err)
+	reference, err := user.Reference(t.Context())
+	expect.NoError(t, err)
+	b.Shell = ui.New(ui.Options{
+		Window: b.w, Store: b.store, Work: work, Makers: makers, Settings: map[string]string{}, Me: me, Reference: reference,
+		Now:             func() time.Time { return s.Now },
+		ConcernsWaiting: func(context.Context) (int, error) { return 2, nil },
+		Invitation: func(path string) error {
+			if strings.HasSuffix(path, ".inv") {
+				return core.Errorf(core.Refused, "This is an invitation to Kent.")
+			}
+			return nil
+		},
+	}, ui.To(ui.PageHome))
+	b.w.Resize(fyne.NewSize(1280, 800))
+	t.Cleanup(b.Close)
+	return b
+}
+
+func newWindow() window {
+	w := test.NewWindow(nil)
+	return window{w, &keyboard{w.Canvas(), map[string]func(fyne.Shortcut){}}, new(func(fyne.Position, []fyne.URI))}
+}
+
+// at fails the test unless the present page is this one.
+func (b *bench) at(r ui.Route) {
+	b.t.Helper()
+	if b.page.route != r {
+		b.t.Errorf("at %v, want %v", b.page.route, r)
+	}
+}
+
+// press types a key where the window would send it.
+func (b *bench) press(name fyne.KeyName) {
+	ev := &fyne.KeyEvent{Name: name}
+	if f := b.w.Canvas().Focused(); f != nil {
+		f.TypedKey(ev)
+		return
+	}
+	b.w.Canvas().OnTypedKey()(ev)
+}
+
+// chord presses a key with a modifier.
+func (b *bench) chord(name fyne.KeyName, modifier fyne.KeyModifier) {
+	b.t.Helper()
+	var s fyne.Shortcut = &desktop.CustomShortcut{KeyName: name, Modifier: modifier}
+	if name == fyne.KeyZ {
+		s = &fyne.ShortcutUndo{}
+	}
+	do, ok := b.w.keys.handlers[s.ShortcutName()]
+	if !ok {
+		b.t.Fatalf("nothing listens to %s", s.ShortcutName())
+	}
+	do(s)
+}
+
+// window is a test window whose canvas keeps its shortcuts, which Fyne's own cannot be made to press.
+type window struct {
+	fyne.Window
+	keys    *keyboard
+	dropped *func(fyne.Position, []fyne.URI)
+}
+
+func (w window) Canvas() fyne.Canvas { return w.keys }
+
+func (w window) SetOnDropped(f func(fyne.Position, []fyne.URI)) { *w.dropped = f }
+
+// drop drops files on the window.
+func (b *bench) drop(paths ...string) {
+	var files []fyne.URI
+	for _, p := range paths {
+		files = append(files, storage.NewFileURI(p))
+	}
+	(*b.w.dropped)(fyne.Position{}, files)
+}
+
+type keyboard struct {
+	fyne.Canvas
+	handlers map[string]func(fyne.Shortcut)
+}
+
+func (k *keyboard) AddShortcut(s fyne.Shortcut, do func(fyne.Shortcut)) {
+	k.handlers[s.ShortcutName()] = do
+}
+
+func (b *bench) ctrl(name fyne.KeyName) { b.chord(name, fyne.KeyModifierShortcutDefault) }
+
+// top is what stands over the page, or nil.
+func (b *bench) top() fyne.CanvasObject { return b.w.Canvas().Overlays().Top() }
+
+// over is the words of what stands over the page.
+func (b *bench) over() string {
+	if b.top() == nil {
+		return ""
+	}
+	return uitest.Painted(b.top())
+}
+
+// all is every word in the window, the page's and those over it.
+func (b *bench) all() string { return uitest.Painted(b.w.Content()) + " | " + b.over() }
+
+// click clicks the shown button that says so.
+func (b *bench) click(text string) {
+	b.t.Helper()
+	root := b.w.Content()
+	if b.top() != nil {
+		root = b.top()
+	}
+	for _, button := range uitest.All[*xwidget.Button](root) {
+		if button.AccessibilityLabel() == text && !button.Disabled() {
+			test.Tap(button)
+			return
+		}
+	}
+	b.t.Fatalf("no button says %q in %q", text, uitest.Painted(root))
 }

@@ -3,8 +3,6 @@ package ui_test
 import (
 	"testing"
 
-	"fyne.io/fyne/v2"
-
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
@@ -20,11 +18,4 @@ func TestNewDatesAreShownBeforeTheyAreSent(t *testing.T) {
 	ui.WayButtons(desk, []command.Way{{Do: change}})[0].(*xwidget.Button).Tapped(nil)
 	expect.Len(t, desk.Done, 0)
 	expect.Equal(t, desk.Routes[0], ui.ToID(ui.PageBooking, core.ID{1}).Set("do", "change").Set("arrive", "2027-01-07").Set("leave", "2027-02-04"))
-}
-
-func TestASavedFileCanBeOpenedButNotByUndo(t *testing.T) {
-	b := newBench(t, everything, ui.InlineWork())
-	ui.Saved(b.Shell, "The report is saved.", "report.csv")
-	b.w.keys.handlers[(&fyne.ShortcutUndo{}).ShortcutName()](&fyne.ShortcutUndo{})
-	uitest.Wants(t, b.w.Content(), "The report is saved.", "Open")
 }

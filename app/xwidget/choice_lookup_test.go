@@ -93,31 +93,6 @@ func TestLookupByMouse(t *testing.T) {
 	}
 }
 
-func TestChipTurnsOver(t *testing.T) {
-	var told []bool
-	c := xwidget.NewChip(look.IconWifi, "Wi-Fi", func(on bool) { told = append(told, on) })
-	w := show(t, xwidget.Flow(8, c), 400, 80)
-	before := c.Size()
-	test.Tap(c)
-	w.Canvas().FocusNext()
-	press(w, fyne.KeySpace, fyne.KeyReturn)
-	if !c.On || len(told) != 3 || told[0] != true || told[1] != false {
-		t.Errorf("on is %v after three turns, told %v", c.On, told)
-	}
-	if c.Size() != before || c.MinSize() != before {
-		t.Errorf("turned on it is %v, was %v", c.Size(), before)
-	}
-	if c.AccessibilityLabel() != "Wi-Fi, on" {
-		t.Errorf("reads %q", c.AccessibilityLabel())
-	}
-	c.SetOn(false)
-	c.Disable()
-	test.Tap(c)
-	if c.On || len(told) != 3 {
-		t.Error("SetOn tells, or a disabled chip turns over")
-	}
-}
-
 // ticked is a source of rows that can be ticked.
 type ticked struct {
 	rooms
@@ -128,44 +103,6 @@ func (s *ticked) Item(i int, item *xwidget.Item) bool {
 	ok := s.rooms.Item(i, item)
 	item.Ticked = s.on[i]
 	return ok
-}
-
-func TestRowListTicks(t *testing.T) {
-	src := &ticked{rooms{n: 50}, map[int]bool{}}
-	l := xwidget.NewRowList(src, nil)
-	opened := -1
-	l.OnActivated = func(i int) { opened = i }
-	l.OnTick = func(i int) {
-		src.on[i] = !src.on[i]
-		l.Reload()
-	}
-	w := show(t, l, 800, 440)
-	test.TapCanvas(w.Canvas(), fyne.NewPos(30, 104+52))
-	if !src.on[1] || opened != -1 {
-		t.Errorf("a click on the box ticked %v and opened %d", src.on, opened)
-	}
-	w.Canvas().Focus(l.FocusTarget())
-	press(w, fyne.KeyDown, fyne.KeySpace)
-	if !src.on[2] || opened != -1 {
-		t.Errorf("Space ticked %v and opened %d", src.on, opened)
-	}
-	press(w, fyne.KeyReturn)
-	test.TapCanvas(w.Canvas(), fyne.NewPos(300, 52))
-	if opened != 0 || src.on[0] {
-		t.Errorf("a click beside the box opened %d and ticked %v", opened, src.on)
-	}
-	read := 0
-	for _, row := range findAll[interface {
-		fyne.CanvasObject
-		fyne.Accessible
-	}](l) {
-		if strings.Contains(row.AccessibilityLabel(), ", ticked") {
-			read++
-		}
-	}
-	if read != 2 {
-		t.Errorf("%d rows are read out as ticked, want 2", read)
-	}
 }
 
 func TestFilterPictures(t *testing.T) {

@@ -107,3 +107,19 @@ func TestAnOptionIsFoundWithoutItsAccents(t *testing.T) {
 		expect.Equal(t, s.Value(), "Nguyễn Thị Phượng")
 	}
 }
+
+func TestARebuiltButtonIsNotRepeatedAndALostOneIsExplained(t *testing.T) {
+	button := xwidget.NewButton(xwidget.Primary, "Accept", nil)
+	page := xwidget.VBox(0, xwidget.NewTitle("Ben"), button)
+	w := show(t, page, 600, 400)
+	defer xwidget.FollowKeyboard(w.Canvas())()
+	tabOnto(w, button)
+	reader := readerOf(w)
+	id := reader.Refresh().Focus.ID
+	for range 2 {
+		page.Objects[1] = xwidget.NewButton(xwidget.Primary, "Accept", nil)
+		expect.Equal(t, reader.Refresh().Focus.ID, id)
+	}
+	page.Objects[1].Hide()
+	expect.Equal(t, reader.Refresh().Focus.Hint, "The page has changed while you were on “Accept”.")
+}

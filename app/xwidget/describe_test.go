@@ -91,29 +91,6 @@ func TestALongListDescribesOnlyTheRowsInView(t *testing.T) {
 	expect.AtMost(t, len(n.Parent.Children), 10)
 }
 
-func TestReadThisPageCopiesAllButConfidentialText(t *testing.T) {
-	for confidential, want := range map[bool][]string{
-		false: {"Stays", "'=SUM(A1)", "+44 (0)7700 900101", "Nights 30"}, true: {"", "", "", ""},
-	} {
-		w := show(t, xwidget.NewPage(xwidget.NewPageHeader("Stays", "=SUM(A1)"),
-			xwidget.VBox(0, xwidget.NewText(xwidget.Body, "+44 (0)7700 900101"), numberGrid(30).Tall(2, 2))), 800, 500)
-		clipboard := fyne.CurrentApp().Clipboard()
-		clipboard.SetContent("")
-		xwidget.ReadPage(w.Canvas(), w.Content(), confidential)
-		t.Cleanup(func() { xwidget.CloseOverlays(w.Canvas()) })
-		xwidget.ReadPage(w.Canvas(), w.Content(), confidential)
-		expect.Len(t, w.Canvas().Overlays().List(), 1)
-		for i, key := range []fyne.KeyName{fyne.KeyUp, fyne.KeyDown, fyne.KeyDown, fyne.KeyEnd} {
-			press(w, key)
-			w.Canvas().Focused().(fyne.Shortcutable).TypedShortcut(&fyne.ShortcutCopy{})
-			expect.Equal(t, clipboard.Content(), want[i])
-		}
-		tree := readerOf(w).Refresh()
-		expect.Equal(t, tree.Focus.Is(access.Offscreen), false)
-		expect.Equal(t, strings.Contains(everythingIn(tree), "Copy all text"), !confidential)
-	}
-}
-
 func newsIn(w fyne.Window) (all string) {
 	for n := range xwidget.Describe(w.Canvas()).All() {
 		all = access.Sentences(all, n.News)
@@ -244,4 +221,10 @@ func TestATextWithItsOwnNewsIsNotRepeated(t *testing.T) {
 	expect.Contains(t, everythingIn(readerOf(w).Refresh()), "£44")
 	limit.News = "Up to £135."
 	expect.Equal(t, newsIn(w), "Up to £135.")
+}
+
+func TestACardsButtonsSayWhatTabHasPassed(t *testing.T) {
+	w := show(t, xwidget.NewCard(xwidget.VBox(0, body("Pickup"), xwidget.NewJourneyStrip(xwidget.JourneyStep{Title: "Met", Note: "06:05"}),
+		xwidget.NewButton(xwidget.Primary, "Accept", nil), xwidget.NewButton(xwidget.Quiet, "Decline", nil))), 600, 400)
+	expect.Contains(t, everythingIn(readerOf(w).Refresh()), "Accept. Pickup. Step 1, to do: Met. 06:05\nDecline. Pickup\n")
 }

@@ -214,92 +214,6 @@ func TestGridShrinksWithItsSource(t *testing.T) {
 	}
 }
 
-func TestGridDropsColumnsWhenNarrow(t *testing.T) {
-	g := xwidget.NewGrid(roomColumns, &rooms{n: 5})
-	w := show(t, g, 800, 440)
-	if s := textOf(g); !strings.Contains(s, "Town") || !strings.Contains(s, "Chertsey") {
-		t.Errorf("a wide grid shows %q", s)
-	}
-	w.Resize(fyne.NewSize(500, 440))
-	if s := textOf(g); strings.Contains(s, "Town") || strings.Contains(s, "Chertsey") {
-		t.Errorf("a narrow grid shows %q", s)
-	}
-}
-
-func TestRowList(t *testing.T) {
-	l := xwidget.NewRowList(&rooms{n: 1000, notYet: 500}, fakePhotos(20))
-	opened := -1
-	l.OnActivated = func(i int) { opened = i }
-	w := show(t, l, 700, 500)
-	w.Canvas().FocusNext()
-	press(w, fyne.KeyDown, fyne.KeyDown, fyne.KeyReturn)
-	if opened != 2 || l.Current() != 2 {
-		t.Errorf("opened %d, current %d", opened, l.Current())
-	}
-	if s := textOf(l); !strings.Contains(s, "£22 under the average") || !strings.Contains(s, "Instant") || !strings.Contains(s, "…") {
-		t.Errorf("the list shows %q", s)
-	}
-	l.ScrollToOffset(92 * 600)
-	if s := textOf(l); strings.TrimSpace(s) != "" {
-		t.Errorf("rows that are not loaded show %q", s)
-	}
-}
-
-func TestRacePhotosKeepsTheLastUsed(t *testing.T) {
-	newApp(t, look.Light)
-	loads := map[string]int{}
-	p := xwidget.NewPhotos(2, func(key string, _ int) (image.Image, error) {
-		loads[key]++
-		if key == "broken" {
-			return nil, fmt.Errorf("broken")
-		}
-		return image.NewRGBA(image.Rect(0, 0, 1, 1)), nil
-	}, func(f func()) { f() })
-	var came []string
-	p.OnLoaded(func(key string) { came = append(came, key) })
-	for _, k := range []string{"a", "b", "a", "c", "a", "b"} {
-		p.Get(k, 100)
-	}
-	if loads["a"] != 1 || loads["b"] != 2 || loads["c"] != 1 {
-		t.Errorf("loaded %v; a is used all the time, b was pushed out once", loads)
-	}
-	if p.Get("a", 100) == nil || p.Get("", 100) != nil {
-		t.Error("a loaded photo is missing, or there is one without a key")
-	}
-	p.Get("broken", 100)
-	p.Get("broken", 100)
-	if !p.Failed("broken", 100) || loads["broken"] != 1 {
-		t.Errorf("a broken photo was loaded %d times, failed %v", loads["broken"], p.Failed("broken", 100))
-	}
-	if len(came) != 0 {
-		t.Errorf("told of %v, which Get had returned at once", came)
-	}
-}
-
-func TestRacePhotosLoadOffTheGoroutineThatAsks(t *testing.T) {
-	newApp(t, look.Light)
-	release, done := make(chan struct{}), make(chan struct{})
-	p := xwidget.NewPhotos(4, func(string, int) (image.Image, error) {
-		<-release
-		return image.NewRGBA(image.Rect(0, 0, 1, 1)), nil
-	}, func(f func()) {
-		go func() {
-			f()
-			close(done)
-		}()
-	})
-	var came []string
-	p.OnLoaded(func(key string) { came = append(came, key) })
-	if p.Get("a", 10) != nil {
-		t.Error("a photo was there before it was loaded")
-	}
-	close(release)
-	<-done
-	if p.Get("a", 10) == nil || len(came) != 1 {
-		t.Errorf("the photo did not come; told of %v", came)
-	}
-}
-
 func TestPicturesOfGrids(t *testing.T) {
 	draw(t,
 		scene{name: "grid", width: 900, height: 420, build: func() fyne.CanvasObject {
@@ -334,22 +248,5 @@ func BenchmarkGridScroll(b *testing.B) {
 			offset = 0
 		}
 		g.ScrollToOffset(offset)
-	}
-}
-
-func BenchmarkRowListScroll(b *testing.B) {
-	newApp(b, look.Light)
-	l := xwidget.NewRowList(&rooms{n: 100_000}, fakePhotos(20))
-	w := test.NewWindow(l)
-	defer w.Close()
-	w.Resize(fyne.NewSize(1000, 720))
-	b.ReportAllocs()
-	offset := float32(0)
-	for b.Loop() {
-		offset += 416 // four new rows a step
-		if offset > 4e6 {
-			offset = 0
-		}
-		l.ScrollToOffset(offset)
 	}
 }

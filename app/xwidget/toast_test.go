@@ -243,3 +243,17 @@ func TestToastsLeaveAPhoneNumberAndTheMiddleOfThePageInView(t *testing.T) {
 		t.Errorf("the toast is at %v, not at the top", at)
 	}
 }
+
+func TestAToastKeepsOffTheFocus(t *testing.T) {
+	top, bottom, toasts := xwidget.NewCheckBox("Top", nil), xwidget.NewCheckBox("End", nil), xwidget.NewToasts(nil)
+	w := show(t, xwidget.Stack(xwidget.Frame(xwidget.Edges{Top: top, Bottom: bottom}, xwidget.VBox(0)), toasts), 683, 320)
+	defer xwidget.FollowKeyboard(w.Canvas())()
+	toasts.Add(xwidget.Toast{Message: "Saved", Action: "Undo"})
+	expect.Contains(t, newsIn(w), "Saved. Undo: press Ctrl+Z")
+	corner := readerOf(w).Refresh().Root.Child(2).Bounds
+	for _, box := range []*xwidget.CheckBox{top, bottom} {
+		tabOnto(w, box)
+		toast := readerOf(w).Refresh().Root.Child(2).Bounds
+		expect.Equal(t, toast.Max.Y < corner.Max.Y, box == bottom)
+	}
+}

@@ -25,7 +25,7 @@ import (
 const (
 	arrivalsAYear = 2400
 	season        = 240 // days over which they land
-	theRooms      = 400
+	roomCount     = 400
 	nights        = 28
 )
 
@@ -61,10 +61,10 @@ func (s *system) run(args ...string) time.Duration {
 }
 
 // doAll runs n commands in one transaction and returns the records that they began.
-func (s *system) doAll(n int, theCommand func(i int) command.Command) []core.ID {
+func (s *system) doAll(n int, nth func(i int) command.Command) []core.ID {
 	var batch command.Batch
 	for i := range n {
-		batch.Commands = append(batch.Commands, theCommand(i))
+		batch.Commands = append(batch.Commands, nth(i))
 	}
 	return slices.Compact(must(s.Do(s.b.Context(), batch)).Subjects)
 }
@@ -93,7 +93,7 @@ func recordArrival(i int, lands time.Time) command.Command {
 func newSystem(b *testing.B, program string, finishedYears int) *system {
 	s := &system{b: b, program: program, dir: b.TempDir(), now: now.AddDate(-finishedYears, -2, 0)}
 	s.found()
-	s.rooms = s.doAll(theRooms, func(i int) command.Command {
+	s.rooms = s.doAll(roomCount, func(i int) command.Command {
 		return listRoom(i, core.Cell{Lat: 5124, Lon: -60})
 	})
 	for year := -finishedYears; year <= 0; year++ {
@@ -110,9 +110,9 @@ func (s *system) addSeason(start time.Time, finished bool) {
 	s.people = s.doAll(arrivalsAYear, func(i int) command.Command {
 		return recordArrival(i, lands(i))
 	})
-	for first := arrivalsAYear * 2 / 3; finished && first < arrivalsAYear; first += theRooms {
-		s.now = lands(first+theRooms).AddDate(0, 0, nights)
-		s.doAll(theRooms, func(i int) command.Command {
+	for first := arrivalsAYear * 2 / 3; finished && first < arrivalsAYear; first += roomCount {
+		s.now = lands(first+roomCount).AddDate(0, 0, nights)
+		s.doAll(roomCount, func(i int) command.Command {
 			from := core.DateOf(lands(first + i))
 			return bookings.NoteStay{Room: s.rooms[i], Arrivals: []core.ID{s.people[first+i]}, Nights: core.Range{From: from, To: from + nights}}
 		})
@@ -122,8 +122,8 @@ func (s *system) addSeason(start time.Time, finished bool) {
 // fillRooms confirms a booking in every room, for the people who land next.
 func (s *system) fillRooms() {
 	ctx := s.b.Context()
-	next := must(s.Arrivals(ctx, guests.ArrivalFilter{From: core.DateOf(now) + 1, Limit: theRooms}))
-	s.doAll(theRooms, func(i int) command.Command {
+	next := must(s.Arrivals(ctx, guests.ArrivalFilter{From: core.DateOf(now) + 1, Limit: roomCount}))
+	s.doAll(roomCount, func(i int) command.Command {
 		from := next[i].At.Date()
 		return bookings.RequestBooking{Room: s.rooms[i], Arrivals: []core.ID{next[i].Arrival}, Dates: core.Range{From: from, To: from + nights}}
 	})
@@ -188,7 +188,7 @@ func measureReload(b *testing.B, s *system, route ui.Route) {
 	desk.Put(screen)
 	var times []time.Duration
 	for b.Loop() {
-		must(s.Do(b.Context(), arrivals.NameTeam{Arrival: s.people[len(times)%theRooms], Role: core.TeamManager, Name: "Sam Example"}))
+		must(s.Do(b.Context(), arrivals.NameTeam{Arrival: s.people[len(times)%roomCount], Role: core.TeamManager, Name: "Sam Example"}))
 		start := time.Now()
 		screen.(ui.Reloader).Reload(core.Change{})
 		times = append(times, time.Since(start))

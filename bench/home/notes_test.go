@@ -38,7 +38,7 @@ func BenchmarkNotes(b *testing.B) {
 	times := map[string][]float64{}
 	for i := 0; b.Loop(); i++ {
 		for unit, s := range map[string]*system{"with-ms": with, "without-ms": without} {
-			change := arrivals.NameTeam{Arrival: s.people[i%theRooms], Role: core.TeamManager, Name: "Sam Example"}
+			change := arrivals.NameTeam{Arrival: s.people[i%roomCount], Role: core.TeamManager, Name: "Sam Example"}
 			times[unit] = append(times[unit], updater(s)(change))
 		}
 		times["after-a-note-ms"] = append(times["after-a-note-ms"], updater(with)(reminder(i)))

@@ -62,10 +62,10 @@ func (s *system) open(dir string) *sqlite.Store {
 }
 
 // doAll runs n commands in one transaction.
-func (s *system) doAll(n int, theCommand func(i int) command.Command) command.Receipt {
+func (s *system) doAll(n int, nth func(i int) command.Command) command.Receipt {
 	var batch command.Batch
 	for i := range n {
-		batch.Commands = append(batch.Commands, theCommand(i))
+		batch.Commands = append(batch.Commands, nth(i))
 	}
 	return must(s.Do(s.b.Context(), batch))
 }

@@ -8,7 +8,7 @@ import (
 	"settle.example/settle/internal/written"
 )
 
-func TestRead(t *testing.T) {
+func TestReadDayField(t *testing.T) {
 	today := time.Date(2026, 12, 31, 0, 0, 0, 0, time.UTC)
 	anyDay, past, future := written.DayField{}, written.DayField{Max: today}, written.DayField{Min: today}
 	since := func(years, months int) written.DayField {

@@ -218,3 +218,32 @@ func BenchmarkMoment(b *testing.B) {
 		})
 	}
 }
+
+// What is read from any text must be within bounds, and stay the same when it is written out and read again.
+
+func FuzzMoment(f *testing.F) {
+	for _, s := range []string{"Thurs 14th January 2027, 8.35pm", "14/1/27 2035hrs", "20270114T203500Z", "2027-07-14T20:35:00+05:30", "tomorrow 6.05", "Jan 14-16", "1/2/3/4", "a.m.", "\xff1/1"} {
+		f.Add(s, uint8(0))
+		f.Add(s, uint8(3))
+	}
+	today := time.Date(2026, 12, 20, 15, 0, 0, 0, time.UTC)
+	f.Fuzz(func(t *testing.T, text string, order uint8) {
+		o := DayOrder(order % 4)
+		at, timed, err := Moment(text, o, today)
+		if err != nil {
+			return
+		}
+		if at.Year() < minYear-1 || at.Year() > maxYear+1 {
+			t.Fatalf("%q is %s", text, at)
+		}
+		form := time.DateOnly
+		if timed {
+			form = "2006-01-02 15:04"
+		}
+		again, _, err := Moment(at.Format(form), o, today)
+		if err != nil || !again.Equal(at.Truncate(time.Minute)) {
+			t.Fatalf("%q is %s, and that is %s, %v", text, at, again, err)
+		}
+		Order(slices.Values([]string{text}))
+	})
+}

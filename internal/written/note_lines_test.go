@@ -7,7 +7,7 @@ import (
 	"settle.example/settle/internal/written"
 )
 
-func TestAdd(t *testing.T) {
+func TestAddLines(t *testing.T) {
 	for name, c := range map[string]struct{ note, text, want string }{
 		"a first note":        {"", "Visa granted", "Visa granted"},
 		"an empty cell":       {"Nut allergy", "", "Nut allergy"},

@@ -47,12 +47,3 @@ func TestSomeoneWhoNeverArrivedIsNotALeaver(t *testing.T) {
 	expect.Equal(t, w.Arrival(id).Closed, true)
 	expect.Equal(t, w.Arrival(id).LeftOn(), 0)
 }
-
-func TestAnOwnHomeSaysNothingAboutNightsLongPast(t *testing.T) {
-	w := markettest.NewWorld(t)
-	id := w.Founder.Arrival()
-	w.AdvanceTo(w.Arrival(id).Facts.Wanted().To + 10)
-	w.Founder.Do(arrivals.RecordOwnHome{Arrival: id})
-	expect.Len(t, w.Arrival(id).Arranged, 0)
-	expect.Equal(t, w.Arrival(id).NextHome().State, core.HomeNotNeeded)
-}

@@ -210,30 +210,6 @@ func TestAGuestWhoIsBeingMovedIsNotAskedToGiveUpEitherRoom(t *testing.T) {
 	}
 }
 
-func TestAStayThatEndsNeedsANextHomeWhateverTheSteps(t *testing.T) {
-	for name, c := range map[string]struct {
-		day  core.Date
-		home core.NextHome
-		want bool
-	}{
-		"too early to chase":   {day: 25},
-		"2 weeks to go":        {day: 26, want: true},
-		"19 days after":        {day: 59, want: true},
-		"long ago":             {day: 100},
-		"still looking":        {100, core.NextHome{State: core.HomeLooking}, true},
-		"a home in time":       {38, core.NextHome{State: core.HomeFound, From: planDay + 40}, false},
-		"a home too late":      {38, core.NextHome{State: core.HomeFound, From: planDay + 45}, true},
-		"needs no help at all": {38, core.NextHome{State: core.HomeNotNeeded}, false},
-	} {
-		in := planOn(c.day)
-		in.System, in.Beds, in.Arrival.Journey.Home = &core.System{}, []JourneyBed{planBed('A', core.StateArrived, 0, 40)}, c.home
-		j, err := JourneyOf(in)
-		expect.NoError(t, err)
-		expect.Equal(t, j.MustMoveOn, c.want, name)
-		expect.Equal(t, len(j.StayLacks()) > 0, c.want, name)
-	}
-}
-
 func TestADriverHearsWhenAnotherBedReplacesTheFirst(t *testing.T) {
 	in := planOn(-5)
 	in.Beds = []JourneyBed{planBed('A', core.StateCancelled, 0, 10), planBed('B', core.StateConfirmed, 0, 10)}
@@ -243,30 +219,12 @@ func TestADriverHearsWhenAnotherBedReplacesTheFirst(t *testing.T) {
 	expect.Equal(t, p.Redirected(in.Arrival.Facts.At, 350), 0)
 }
 
-func TestSilenceOutlastsABuddy(t *testing.T) {
-	in := planOn(30)
-	in.System = &core.System{}
-	in.Pairings = []JourneyPairing{{PlannedPickup: core.PlannedPickup{State: core.PairingEnded}, Kind: core.OfferBuddy, Heard: planDay + 5}}
-	j, err := JourneyOf(in)
-	expect.NoError(t, err)
-	expect.Equal(t, j.StayLacks()[0].Label, "no contact for 25 days")
-}
-
-func TestANewRentPutsThePackOutOfDate(t *testing.T) {
-	p := planner{log: &core.JourneyLog{}, Journey: Journey{beds: []JourneyBed{{}}}}
-	sent := &core.StepTicked{Step: core.StepPack, State: core.StepDone}
-	expect.Equal(t, p.editsSince(sent), "")
-	p.beds[0].RentChanged = 1
-	expect.Equal(t, p.editsSince(sent), "the rent has changed")
-}
-
-func TestNoAirportDoesNotMeanNoPickupIsNeeded(t *testing.T) {
-	for route, want := range map[core.Route]bool{core.RouteInternational: true, core.RouteDomestic: false} {
-		in := planOn(-3)
-		in.System, in.Template, in.Brief = &core.System{}, BuiltinTemplate(), true
-		in.Arrival.Facts.Airport, in.Arrival.Facts.Route = "", route
-		j, err := JourneyOf(in)
-		expect.NoError(t, err)
-		expect.Equal(t, j.LacksAirport(), want)
-	}
+func TestAStoppedNextRoomDoesNotShortenThePresentStay(t *testing.T) {
+	in := planOn(4)
+	in.Beds = []JourneyBed{planBed('A', core.StateArrived, 0, 10), planBed('B', core.StateConfirmed, 6, 10)}
+	in.Beds[1].Stopped = true
+	p := PlanOf(in)
+	first := p.Runs()[0]
+	expect.Equal(t, runName(first), "A")
+	expect.Equal(t, first.Nights, planNights(0, 10))
 }

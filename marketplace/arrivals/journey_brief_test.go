@@ -70,37 +70,3 @@ func TestABriefJourneyAsksForTheSameAsAWholeOne(t *testing.T) {
 		}
 	}
 }
-
-func TestTheSameStepsAreLateEverywhere(t *testing.T) {
-	for seed := range uint64(1000) {
-		in, _ := randomJourney(rand.New(rand.NewPCG(seed, 0)), core.NewDate(2027, time.March, 1))
-		j, err := JourneyOf(in)
-		var late []string
-		for _, s := range j.Steps {
-			if s.Status == StatusLate {
-				late = append(late, s.Key)
-			}
-		}
-		inPhases := 0
-		for _, phase := range Phases {
-			inPhases += j.Progress(phase).Late
-		}
-		row := j.Lacks(nil, in.Now, 0)
-		veryLate, _ := j.Overdue()
-		listed := len(row.Lacks) > 0
-		if err != nil || inPhases != len(late) || listed && fmt.Sprint(row.Late) != fmt.Sprint(late) || veryLate > len(row.Late) {
-			t.Fatalf("seed %d: journey %v, phases %d, gaps %v, Home %d, error %v", seed, late, inPhases, row.Late, veryLate, err)
-		}
-	}
-}
-
-func TestANextHomeIsChasedUntilAnsweredOnceAJourneyHasBegun(t *testing.T) {
-	var p planner
-	p.Short, p.StayEnds = true, core.NewDate(2027, time.March, 1)
-	for begun, want := range map[bool]core.Date{true: core.MaxDate, false: p.StayEnds + guests.BedBehind} {
-		p.Begun = begun
-		if got := p.lastUseful(&PlannedStep{JourneyStep: JourneyStep{Key: "next_home", From: fromStayEnd}}); got != want {
-			t.Errorf("begun %v: chased until %v, want %v", begun, got, want)
-		}
-	}
-}

@@ -166,3 +166,14 @@ func TestRevocationKeepsAChangeInEffect(t *testing.T) {
 	}
 	m.CheckRefold(1, 5)
 }
+
+func TestAChangeThatWaitsForTheHostsComputer(t *testing.T) {
+	p := fixture.NewPlanned(t)
+	p.Lead.Do(bookings.ProposeChange{Booking: p.BookingID, Side: core.SideGuest, Dates: core.Range{From: p.Dates.From, To: p.Dates.To + 7}})
+	b := p.Booking(p.BookingID)
+	expect.Equal(t, b.UnansweredExtension(), p.Dates.To+7)
+	expect.Equal(t, b.AwaitsCalendar(), false)
+	b.Changes[0].State = core.ChangeAgreed
+	expect.Equal(t, b.UnansweredExtension(), 0)
+	expect.Equal(t, b.AwaitsCalendar(), true)
+}

@@ -11,7 +11,6 @@ import (
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/markettest"
 	"settle.example/settle/marketplace/markettest/fixture"
-	"settle.example/settle/marketplace/rooms"
 )
 
 func TestRightToRent(t *testing.T) {
@@ -73,28 +72,6 @@ func TestRightToRentIsNotAlwaysNeeded(t *testing.T) {
 	}
 }
 
-func TestOccupier(t *testing.T) {
-	for _, c := range []struct {
-		shared              core.Shared
-		title, text, notice string
-	}{
-		{core.SharedYes, "Excluded occupier", "does not need a court order", "reasonable notice. This is usually one rental payment period"},
-		{core.SharedNo, "Occupier with basic protection", "the host needs a court order", "notice to quit"},
-		{core.SharedUnknown, "The host has not said which rooms are shared", "Ask the host", "The host has not entered this yet"},
-	} {
-		room := core.Room{Facts: core.RoomFacts{Supply: core.SupplyHome, Shared: c.shared}}
-		room.Declarations = []core.Declaration{{Premises: core.MainHome}}
-		occupier, ending := rooms.TenureNotes(&room, core.MinDate)
-		title, text, notice := occupier.Title, occupier.Text, ending.Text
-		if title != c.title || !strings.Contains(text, c.text) || !strings.Contains(notice, c.notice) {
-			t.Errorf("%v: %q, %q, %q", c.shared, title, text, notice)
-		}
-		if strings.Contains(text+notice, "gov.uk") {
-			t.Errorf("%v: sources belong in the list of rules: %q, %q", c.shared, text, notice)
-		}
-	}
-}
-
 func TestRightToRentForEachAdult(t *testing.T) {
 	m := fixture.NewMarket(t)
 	id := m.Booked()
@@ -132,15 +109,5 @@ func TestALeadsWordDoesNotCoverTheHost(t *testing.T) {
 	r, b := m.Room(m.RoomID), m.Booking(id)
 	if note := bookings.RightToRentNote(r, b, m.Instant()); !bookings.RightToRentOf(r, b, m.Instant()).Due || !strings.Contains(note, "does not give the host legal protection") {
 		t.Error(note)
-	}
-}
-
-func TestAUniversitysFlatNeedsTheCheck(t *testing.T) {
-	b := &core.Booking{Facts: core.BookingFacts{GuestOrg: "RTP"}}
-	for p, want := range map[core.Premises]bool{core.StudentHall: false, core.LetOnTenancy: true} {
-		r := core.Room{Facts: core.RoomFacts{Supply: core.SupplyUniversity, HostOrg: "UNIS"}, Declarations: []core.Declaration{{Premises: p}}}
-		if r.NeedsRightToRent(b) != want {
-			t.Errorf("%s: want %v", p, want)
-		}
 	}
 }

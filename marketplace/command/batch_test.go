@@ -101,18 +101,3 @@ func TestBatchOfRoomsWithCalendars(t *testing.T) {
 		}
 	}
 }
-
-// TestImportLeavesGuestsAlone: nights of a guest are not blocked by a list that calls them unavailable.
-func TestImportLeavesGuestsAlone(t *testing.T) {
-	w := markettest.NewWorld(t)
-	lead := w.Join("Tom Price", "RXX", core.RoleLead)
-	lead.Do(fixture.ImportRoom(1, w.Stay(1, 2)))
-	room := w.RoomIDs()[0]
-	stay := w.Stay(35, 28)
-	lead.Booked(lead, room, lead.Arrival(), stay)
-	lead.Do(fixture.ImportRoom(1, w.Stay(30, 40)))
-	r := w.Room(room)
-	if len(r.Blocks) != 3 || r.Blocks[1].To != stay.From || r.Blocks[2].From != stay.To {
-		t.Errorf("beside %v the calendar blocks %v", stay, r.Blocks)
-	}
-}

@@ -12,7 +12,10 @@ import (
 	"settle.example/settle/marketplace/markettest"
 	"settle.example/settle/marketplace/markettest/fixture"
 	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/members/merge"
 	"settle.example/settle/marketplace/rooms"
+	"settle.example/settle/marketplace/safety"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 func accepted(s *fixture.Refusal) core.ID {
@@ -62,7 +65,7 @@ func capOf(s *fixture.Refusal, percent int, areas ...core.CapArea) rooms.SetCap 
 	return rooms.SetCap{Percent: percent, From: s.Today(), Areas: append(markettest.Areas(), areas...), Source: "A survey"}
 }
 
-var arrivalRefusals = fixture.Refusals{
+var arrivalRefusals = refusals{
 	"record is already closed": func(s *fixture.Refusal) {
 		c := arrivals.CloseArrival{Arrival: s.OtherArrival}
 		s.Do(s.Lead, c).No(s.Lead, c).Final()
@@ -103,7 +106,7 @@ var arrivalRefusals = fixture.Refusals{
 	},
 }
 
-var requestRefusals = fixture.Refusals{
+var requestRefusals = refusals{
 	"Ask the host to renew it": func(s *fixture.Refusal) {
 		s.AdvanceTo(s.Today() + 320)
 		anotherRoom(s.No(s.Lead, s.Request(5, 7))).Do(s.Host, newChecks(s)).Again()
@@ -190,7 +193,7 @@ var requestRefusals = fixture.Refusals{
 	},
 }
 
-var bookingRefusals = fixture.Refusals{
+var bookingRefusals = refusals{
 	"suspended or its host has left": func(s *fixture.Refusal) {
 		b := accepted(s)
 		s.Do(s.Founder, bookings.MoveRoom{Room: s.RoomID, To: core.RoomSuspended})
@@ -343,5 +346,228 @@ var bookingRefusals = fixture.Refusals{
 			s.Do(s.Host, c)
 		}
 		s.No(s.Host, c).Final()
+	},
+}
+
+// changesTrust moves the guest, and returns her new lead.
+func changesTrust(s *fixture.Refusal) *markettest.Device {
+	lead := s.Join("Ned Lead", "RA2", core.RoleLead)
+	s.Do(s.Founder, members.ChangeRoles{Person: s.Lead.Person, Org: "RXX", Roles: core.RoleLead | core.RoleCoordinator})
+	s.Do(s.Lead, arrivals.MoveArrival{Arrival: s.ArrivalID, Org: "RA2"})
+	return lead
+}
+
+// whileUntold decides a command as if the host had not heard that a guest left some nights early.
+type whileUntold struct {
+	command.Command
+	nights command.UntoldNights
+}
+
+func (c whileUntold) Decide(v command.View) ([]core.Draft, error) {
+	return c.Command.Decide(untoldView{v, untoldIndex{v.Index(), c.nights}})
+}
+
+type untoldView struct {
+	command.View
+	index untoldIndex
+}
+
+func (v untoldView) Unwrap() command.View { return v.View }
+
+func (v untoldView) Index() command.Index { return v.index }
+
+type untoldIndex struct {
+	command.Index
+	nights command.UntoldNights
+}
+
+func (x untoldIndex) Untold(*core.Room) ([]command.UntoldNights, error) {
+	return []command.UntoldNights{x.nights}, nil
+}
+
+var moveRefusals = refusals{
+	"Tell the host first": func(s *fixture.Refusal) {
+		freed := command.UntoldNights{Booking: s.BookingID, Nights: core.Range{From: s.Dates.To, To: s.Dates.To + 28}}
+		request := bookings.RequestBooking{Room: s.RoomID, Arrivals: []core.ID{s.OtherArrival}, Dates: freed.Nights}
+		s.No(s.Lead, whileUntold{request, freed})
+		request.Told = bookings.RecordNotices{{Key: core.NoticeKey{Person: s.Host.Person, Kind: "left_early", About: s.BookingID}, Outcome: core.NoticePhoned}}
+		s.May(s.Lead, whileUntold{request, freed})
+	},
+	"calendar has not been updated yet": func(s *fixture.Refusal) {
+		s.Host.Offline()
+		s.Do(s.Lead, bookings.CancelBooking{Booking: s.BookingID, Side: core.SideGuest})
+		s.No(s.Lead, bookings.RequestBooking{Room: s.RoomID, Arrivals: []core.ID{s.OtherArrival}, Dates: s.Dates})
+		s.Host.Online()
+		s.Again()
+	},
+	"made this booking": func(s *fixture.Refusal) {
+		s.No(changesTrust(s), bookings.ProposeChange{Booking: s.BookingID, Week: 9000}).By(s.Lead)
+	},
+	"changed since this request was sent": func(s *fixture.Refusal) {
+		lead := changesTrust(s)
+		ask := bookings.RequestBooking{Room: s.RoomID, Arrivals: []core.ID{s.ArrivalID}, Dates: s.Dates, Instead: s.BookingID}
+		request := lead.Do(ask).Began[0]
+		ask.Dates.To--
+		s.Do(s.Lead, bookings.ProposeChange{Booking: s.BookingID, Dates: ask.Dates}).Do(s.Host, bookings.AnswerChange{Booking: s.BookingID, Agree: true}).
+			No(s.Host, bookings.AcceptBooking{Booking: request}).Do(s.Host, bookings.DeclineBooking{Booking: request, Reason: core.ReasonOther}).May(lead, ask)
+	},
+	"The booking that this one replaces": func(s *fixture.Refusal) {
+		next := s.Lead.Do(bookings.RequestBooking{Room: s.Host.Room(), Arrivals: []core.ID{s.ArrivalID}, Dates: s.Dates, Instead: s.BookingID}).Began[0]
+		way(s.Do(s.Host, bookings.AcceptBooking{Booking: next}).No(s.Lead, bookings.ConfirmBooking{Booking: next}))
+	},
+	"This bed has 2 listings": func(s *fixture.Refusal) {
+		kept, longer := s.Host.Room(), core.Range{From: s.Dates.From, To: s.Dates.To + 7}
+		s.Do(s.Host, merge.KeepListing{Keep: kept, Other: s.RoomID})
+		s.Lead.Booked(s.Host, kept, s.OtherArrival, core.Range{From: longer.To, To: longer.To + 28})
+		s.No(s.Lead, bookings.ProposeChange{Booking: s.BookingID, Dates: core.Range{From: longer.From, To: longer.To + 1}}).
+			May(s.Lead, bookings.ProposeChange{Booking: s.BookingID, Dates: longer})
+	},
+	"This person is not available": func(s *fixture.Refusal) {
+		name := func(d *markettest.Device) command.Command {
+			return arrivals.NameTeam{Arrival: s.OtherArrival, Role: core.TeamPastoral, Person: d.Person}
+		}
+		s.Do(s.Lead, safety.StopPlacements{Subject: s.Driver.Person}).No(s.Lead, name(s.Driver)).May(s.Lead, name(s.Lead))
+	},
+	"is already at": func(s *fixture.Refusal) {
+		s.No(s.Lead, arrivals.MoveArrival{Arrival: s.OtherArrival, Org: "RXX"}).May(s.Lead, arrivals.MoveArrival{Arrival: s.OtherArrival, Org: "RTP"})
+	},
+	"cannot move a record that is closed": func(s *fixture.Refusal) {
+		s.Do(s.Lead, arrivals.CloseArrival{Arrival: s.OtherArrival}).No(s.Lead, arrivals.MoveArrival{Arrival: s.OtherArrival, Org: "RTP"}).
+			Do(s.Lead, guests.ReopenArrival{Arrival: s.OtherArrival}).Again()
+	},
+	"cannot move this record, because its personal details": func(s *fixture.Refusal) {
+		s.Do(s.Lead, amend.EraseSubject{Subject: s.OtherArrival}).No(s.Lead, arrivals.MoveArrival{Arrival: s.OtherArrival, Org: "RTP"}).
+			May(s.Lead, arrivals.CloseArrival{Arrival: s.OtherArrival})
+	},
+	"A move needs a coordinator": func(s *fixture.Refusal) {
+		roles := func(r core.Roles) command.Command {
+			return members.ChangeRoles{Person: s.Founder.Person, Org: "RA2", Roles: r}
+		}
+		s.Do(s.Founder, roles(core.RoleRegistrar)).No(s.Lead, arrivals.MoveArrival{Arrival: s.OtherArrival, Org: "RTP"}).
+			Do(s.Founder, roles(core.RoleRegistrar|core.RoleCoordinator)).Again()
+	},
+}
+
+// share books a twin room for the second newcomer and a third.
+func share(s *fixture.Refusal) (stay core.ID, dates core.Range) {
+	home := s.Host.Home()
+	room := s.Host.Room(func(c *rooms.ListRoom) { c.Facts.Home, c.Facts.Guests = home, 2 })
+	dates = s.Stay(100, 7)
+	stay = s.Lead.Do(bookings.RequestBooking{Room: room, Arrivals: []core.ID{s.OtherArrival, s.Lead.Arrival()}, Dates: dates}).Began[0]
+	s.Do(s.Host, bookings.AcceptBooking{Booking: stay}).Do(s.Lead, bookings.ConfirmBooking{Booking: stay})
+	return stay, dates
+}
+
+var sharedRefusals = refusals{
+	"does not belong to the guest’s trust": func(s *fixture.Refusal) {
+		request := bookings.RequestBooking{Room: s.RoomID, Arrivals: []core.ID{s.OtherArrival}, Dates: s.Stay(100, 7)}
+		way(s.No(s.Lead, bookings.BookOwnRoom{Room: s.RoomID, Request: request}))
+	},
+	"is not the trust’s own room": func(s *fixture.Refusal) {
+		stay, dates := share(s)
+		dates.To++
+		way(s.No(s.Lead, bookings.ProposeChange{Booking: stay, Dates: dates, OwnRoom: true}))
+	},
+	"part of a request to add a guest": func(s *fixture.Refusal) {
+		stay, dates := share(s)
+		s.Do(s.Lead, bookings.RemoveGuest{Booking: stay, Arrival: s.OtherArrival})
+		request := s.Lead.Do(bookings.AddGuest{Booking: stay, Arrival: s.Lead.Arrival(), From: dates.From + 2}).Began[0]
+		s.No(s.Host, bookings.AnswerChange{Booking: stay, Agree: true}).May(s.Host, bookings.AcceptBooking{Booking: request})
+	},
+	"only guest on the booking": func(s *fixture.Refusal) {
+		stay, _ := share(s)
+		s.Do(s.Lead, bookings.RemoveGuest{Booking: stay, Arrival: s.OtherArrival})
+		way(s.No(s.Lead, bookings.RemoveGuest{Booking: stay, Arrival: s.Booking(stay).Guests()[0]}))
+	},
+	"still on a shared booking": func(s *fixture.Refusal) {
+		stay, dates := share(s)
+		next := s.Lead.Do(bookings.RequestBooking{Room: s.RoomID, Arrivals: []core.ID{s.OtherArrival}, Dates: dates, Instead: stay}).Began[0]
+		s.Do(s.Host, bookings.AcceptBooking{Booking: next})
+		s.No(s.Lead, bookings.ConfirmBooking{Booking: next}).Do(s.Lead, bookings.MoveBooking{Booking: stay, To: next}).Again()
+	},
+	"leave out the date": func(s *fixture.Refusal) {
+		stay, _ := share(s)
+		s.No(s.Lead, bookings.RemoveGuest{Booking: stay, Arrival: s.OtherArrival, On: s.Today()}).May(s.Lead, bookings.RemoveGuest{Booking: stay, Arrival: s.OtherArrival})
+	},
+	"This guest has another room on some of these nights": func(s *fixture.Refusal) {
+		stay, dates := share(s)
+		s.Do(s.Lead, bookings.RemoveGuest{Booking: stay, Arrival: s.OtherArrival})
+		next := s.Lead.Booked(s.Host, s.RoomID, s.OtherArrival, dates)
+		s.No(s.Lead, bookings.RestoreGuest{Booking: stay, Arrival: s.OtherArrival}).Do(s.Lead, bookings.CancelBooking{Booking: next}).Again()
+	},
+}
+
+var undoRefusals = refusals{
+	"already been reinstated": func(s *fixture.Refusal) {
+		reinstate := bookings.CorrectBooking{Booking: s.BookingID, Reinstate: true}
+		s.Do(s.Lead, bookings.CancelBooking{Booking: s.BookingID}).Do(s.Lead, reinstate).No(s.Lead, reinstate).Final()
+	},
+	"without --agreed": func(s *fixture.Refusal) {
+		s.StayFor(10)
+		s.No(s.Lead, bookings.CorrectBooking{Booking: s.BookingID, Mistake: true, Agreed: true}).
+			May(s.Lead, bookings.CorrectBooking{Booking: s.BookingID, Mistake: true})
+	},
+	"now blocked or booked for someone else": func(s *fixture.Refusal) {
+		s.StayFor(10).Then(s.Lead, bookings.MarkLeft{Booking: s.BookingID})
+		next := s.Lead.Booked(s.Host, s.RoomID, s.OtherArrival, s.Stay(5, 7))
+		s.No(s.Lead, bookings.UndoDeparture{Booking: s.BookingID}).Do(s.Lead, bookings.CancelBooking{Booking: next}).Again()
+	},
+	"Another guest may still need this room": func(s *fixture.Refusal) {
+		s.StayFor(10).Then(s.Lead, bookings.MarkLeft{Booking: s.BookingID})
+		s.Host.Offline()
+		s.Then(s.Lead, bookings.UndoDeparture{Booking: s.BookingID})
+		request := bookings.RequestBooking{Room: s.RoomID, Arrivals: []core.ID{s.OtherArrival}, Dates: s.Stay(5, 7)}
+		s.No(s.Lead, request).Do(s.Lead, bookings.MarkLeft{Booking: s.BookingID}).Again()
+	},
+	"Only the guest’s lead can undo this": func(s *fixture.Refusal) {
+		s.StayFor(10).Then(s.Lead, bookings.MarkLeft{Booking: s.BookingID})
+		s.No(s.Host, bookings.UndoDeparture{Booking: s.BookingID}).By(s.Lead)
+	},
+	"Cancel or shorten that booking first": func(s *fixture.Refusal) {
+		s.StayFor(10).Then(s.Lead, bookings.MarkLeft{Booking: s.BookingID})
+		home := s.Host.Home()
+		next := s.Lead.Booked(s.Host, s.Host.Room(func(c *rooms.ListRoom) { c.Facts.Home = home }), s.ArrivalID, s.Stay(5, 7))
+		s.No(s.Lead, bookings.UndoDeparture{Booking: s.BookingID}).Do(s.Lead, bookings.CancelBooking{Booking: next}).Again()
+	},
+	"the room was not booked for it": func(s *fixture.Refusal) {
+		stay := s.Lead.Do(bookings.NoteStay{Room: s.RoomID, Arrivals: []core.ID{s.OtherArrival}, Nights: s.Stay(-5, 3)}).Began[0]
+		s.No(s.Lead, bookings.UndoDeparture{Booking: stay}).May(s.Lead, bookings.MarkLeft{Booking: stay, On: s.Today()})
+	},
+	"put them back on the booking": func(s *fixture.Refusal) {
+		stay, _ := share(s)
+		way(s.Do(s.Lead, bookings.RemoveGuest{Booking: stay, Arrival: s.OtherArrival}).No(s.Lead, bookings.UndoDeparture{Booking: stay}))
+	},
+	"nothing to undo because the guest’s arrival": func(s *fixture.Refusal) { s.No(s.Lead, bookings.UndoArrival{Booking: s.BookingID}).Final() },
+	"Undo the departure first": func(s *fixture.Refusal) {
+		s.StayFor(10).Then(s.Lead, bookings.MarkLeft{Booking: s.BookingID})
+		way(s.No(s.Lead, bookings.UndoArrival{Booking: s.BookingID})).Again()
+	},
+}
+
+var recheckRefusals = refusals{
+	"keep this room, because it is not available": func(s *fixture.Refusal) {
+		s.Do(s.Founder, bookings.MoveRoom{Room: s.RoomID, To: core.RoomSuspended}).No(s.Lead, bookings.KeepRoom{Booking: s.BookingID})
+		s.Do(s.Founder, bookings.MoveRoom{Room: s.RoomID, To: core.RoomLive}).Again()
+	},
+	"keep this room, because its host has left": func(s *fixture.Refusal) {
+		s.Do(s.Founder, members.RevokeDevice{Device: s.Host.ID, Reason: core.ReasonLeft}).No(s.Lead, bookings.KeepRoom{Booking: s.BookingID})
+		s.May(s.Lead, arrivals.Arrange{Arrival: s.ArrivalID, Gap: core.GapBed})
+	},
+	"about your own approval": func(s *fixture.Refusal) {
+		s.RequireApproval()
+		s.Do(s.Founder, members.ChangeRoles{Person: s.Driver.Person, Org: "RXX", Roles: core.RoleLead | core.RoleVolunteer})
+		s.No(s.Driver, volunteers.KeepVolunteer{Pairing: s.PairingID}).By(s.Lead, s.Founder)
+	},
+	"This help has already ended": func(s *fixture.Refusal) {
+		s.Do(s.Driver, volunteers.StopHelping{Pairing: s.PairingID}).No(s.Lead, volunteers.KeepVolunteer{Pairing: s.PairingID}).Final()
+	},
+	"You cannot add nights or guests": func(s *fixture.Refusal) {
+		until := func(day core.Date) command.Command {
+			return bookings.ProposeChange{Booking: s.BookingID, Side: core.SideGuest, Dates: core.Range{From: s.Dates.From, To: day}}
+		}
+		s.RequireApproval()
+		s.No(s.Lead, until(s.Dates.To+7)).May(s.Lead, until(s.Dates.To-7))
+		s.SetApproved(true, s.Host)
+		s.Again()
 	},
 }

@@ -32,7 +32,7 @@ type Arrival struct {
 	ErasedIn []Ref // the entries that say so
 	Changes  int   // in effect
 	Journey  JourneyLog
-	OrgSince Instant // when it went to another organisation
+	orgSince Instant // when it went to another organisation
 
 	Replaced []Replaced // changes that a concurrent edit overwrote, the newest last
 	Heads    []Ref      // see [Merged]
@@ -42,7 +42,7 @@ type Arrival struct {
 	MovingToSite string
 	SealedApart  bool // the last change was a move, and left fields in entries that were sealed before it
 
-	TaxiSince Instant // when transport was last arranged outside Settle
+	taxiSince Instant // when transport was last arranged outside Settle
 
 	Housing Housing `json:"-"`
 }
@@ -410,14 +410,14 @@ func (a *Arrival) takeStep(e *Entry, fact *ArrivalStep) (Outcome, string) {
 		}
 		a.Arranged = newest(append(a.Arranged, Arrangement{kind, fact.Days, e.Ref}), maxArrangements)
 		if kind == GapPickup {
-			a.TaxiSince = e.Clock.Instant()
+			a.taxiSince = e.Clock.Instant()
 		}
 		if kind == GapBed {
 			a.noteBed(fact.Days, e.Ref)
 		}
 	}
 	if landing, ok := strings.CutPrefix(fact.Step, TaxiForKey); ok && landing != a.Facts.LandingKey() {
-		a.TaxiSince = 0 // its author had not heard of a change
+		a.taxiSince = 0 // its author had not heard of a change
 	}
 	return Applied, ""
 }

@@ -38,5 +38,5 @@ func (a *Arrival) takeMoveRequest(fact *ArrivalMoveAsked) (Outcome, string) {
 // noteMove comes before the change of organisation is applied.
 func (a *Arrival) noteMove(e *Entry) {
 	a.Former = newest(append(a.Former, FormerOrg{a.Facts.Org, a.Last, e.Ref}), maxFormerOrgs)
-	a.OrgSince, a.MovingTo, a.MovingToSite = e.Clock.Instant(), "", ""
+	a.orgSince, a.MovingTo, a.MovingToSite = e.Clock.Instant(), "", ""
 }

@@ -57,7 +57,7 @@ type Booking struct {
 	Fit           RoomFit     // the listing when a lead last chose it
 
 	Undo          stayUndo
-	Reports       stayReports
+	reports       stayReports
 	withdrawnLate Step // a withdrawal that was written before its computer had heard of the confirmation
 
 	RentChangedAt Instant     `json:"-"`

@@ -27,13 +27,13 @@ func (PartyBriefed) Version() uint { return 1 }
 type Briefing struct {
 	entry   Ref
 	Changes int
-	Devices []DeviceID
+	devices []DeviceID
 }
 
 func (b *Briefing) take(e *Entry, fact *PartyBriefed) {
-	news := !fact.For.IsZero() && !slices.Contains(b.Devices, fact.For)
+	news := !fact.For.IsZero() && !slices.Contains(b.devices, fact.For)
 	if news {
-		b.Devices = append(b.Devices, fact.For)
+		b.devices = append(b.devices, fact.For)
 	}
 	if news || fact.Changes >= b.Changes {
 		b.entry, b.Changes = e.Ref, max(b.Changes, fact.Changes)

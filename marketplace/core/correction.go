@@ -70,7 +70,7 @@ type Corrections struct {
 	NightsAt     Instant // when a lead last corrected the nights slept without the host
 
 	step      Step  // the latest, which is news to the other side
-	PlainWeek Pence // the rent that a [ChangeProposed] is judged against; zero if that is Booking.Week
+	plainWeek Pence // the rent that a [ChangeProposed] is judged against; zero if that is Booking.Week
 }
 
 // repricing is kept beside a booking until the fold ends. Ordinary proposals are judged against the booking's rent, so
@@ -221,7 +221,7 @@ func (f *roomFold) overlayRents() {
 			p.proposals[i].Facts.Dates = b.Dates
 		}
 		if rents.week != b.Week {
-			b.Corrected.PlainWeek = b.Week
+			b.Corrected.plainWeek = b.Week
 		}
 		b.Changes = append(p.proposals, b.Changes...)
 		b.Earlier, b.Week, b.Corrected.Repriced = rents.earlier, rents.week, true

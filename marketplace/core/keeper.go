@@ -59,11 +59,11 @@ type Epoch struct {
 	// that never started drops that keeper's dependencies, because such a log may be lost.
 	After []Ref
 
-	Last Ref // the keeper's last stored entry in this aggregate
+	last Ref // the keeper's last stored entry in this aggregate
 
-	FirstOwner firstOwner
-	Covered    bool // someone has covered it, even without effect
-	GivenAway  bool // a keeper has handed it to another person's device
+	first     firstOwner
+	covered   bool // someone has covered it, even without effect
+	givenAway bool // a keeper has handed it to another person's device
 }
 
 // epoch is an Epoch with the range (from, to] of the keeper's log that counts in it.
@@ -166,7 +166,7 @@ func (s *succession) follow(first epoch, winning bool) {
 				}
 				after.After = []Ref{{Device: at.Keeper, Seq: at.to}}
 				handed := rankOf(e) == byHandOver
-				after.GivenAway = at.GivenAway || handed && !s.sameOwner(at.Keeper, h.To)
+				after.givenAway = at.givenAway || handed && !s.sameOwner(at.Keeper, h.To)
 				if at.Begun || handed {
 					after.After = append(after.After, at.After...)
 				}
@@ -282,11 +282,11 @@ func (s *succession) claims(ref Ref) bool {
 // current returns the current epoch.
 func (s *succession) current() *epoch {
 	p := &s.epochs[len(s.epochs)-1]
-	p.FirstOwner, p.Covered = s.first, s.covered
-	p.Last = Ref{Device: p.Keeper}
+	p.first, p.covered = s.first, s.covered
+	p.last = Ref{Device: p.Keeper}
 	for _, e := range s.entries {
 		if e != nil && e.Ref.Device == p.Keeper {
-			p.Last.Seq = max(p.Last.Seq, e.Ref.Seq)
+			p.last.Seq = max(p.last.Seq, e.Ref.Seq)
 		}
 	}
 	return p

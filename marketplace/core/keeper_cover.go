@@ -18,7 +18,7 @@ func (OfferCovered) Version() uint  { return 1 }
 // firstOwner is whose room or offer it was at its birth. A cover is judged by that alone, so that a host's late claim
 // cannot void bookings.
 type firstOwner struct {
-	Org    string
+	org    string
 	person ID // the host or volunteer, if any
 }
 
@@ -30,8 +30,8 @@ func firstOwnerOf(birth *Entry) firstOwner {
 	return firstOwner{made.Facts.Org, made.Facts.Volunteer}
 }
 
-// KeptByColleague reports whether a keeper belongs to a present or former lead or coordinator, other than the owner.
-func (o firstOwner) KeptByColleague(sys *System, keeper DeviceID) bool {
+// keptByColleague reports whether a keeper belongs to a present or former lead or coordinator, other than the owner.
+func (o firstOwner) keptByColleague(sys *System, keeper DeviceID) bool {
 	device := sys.Devices[keeper]
 	if device == nil || device.Person == o.person {
 		return false
@@ -54,7 +54,7 @@ func (s *succession) mayCover(e *Entry, at *epoch) (Outcome, string) {
 	if outcome != Applied {
 		return outcome, why
 	}
-	if !s.first.KeptByColleague(s.sys, at.Keeper) || !s.sys.ActsFor(actor, s.first.Org, e.Date()) {
+	if !s.first.keptByColleague(s.sys, at.Keeper) || !s.sys.ActsFor(actor, s.first.org, e.Date()) {
 		return Void, "not_allowed"
 	}
 	return Applied, ""
@@ -66,10 +66,10 @@ func (s *succession) isLapsedCover(e *Entry, at *epoch) bool {
 	if rankOf(e) != byCover || s.sys == nil || handing(e).To != e.Ref.Device {
 		return false
 	}
-	if s.sys.Devices[at.Keeper] != nil && !s.first.KeptByColleague(s.sys, at.Keeper) {
+	if s.sys.Devices[at.Keeper] != nil && !s.first.keptByColleague(s.sys, at.Keeper) {
 		return false
 	}
-	return s.sys.ActsFor(s.sys.formerActor(e.Ref), s.first.Org, e.Date())
+	return s.sys.ActsFor(s.sys.formerActor(e.Ref), s.first.org, e.Date())
 }
 
 // claimedUnderCover reports whether a covered room has a claim for the booking. Two keepers may have answered one consent.

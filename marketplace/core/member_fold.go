@@ -161,7 +161,7 @@ func (f *systemFold) bySuccession(e *Entry, j *MemberJoined) (ID, Outcome, strin
 	case d == nil:
 		return ID{}, Waiting, "membership"
 	case !f.upheld[id] && (f.prev.disowns(j.Of, id) || f.cur.disowns(j.Of, id)):
-		f.cur.Excluded[id] = j.Of
+		f.cur.excluded[id] = j.Of
 		return ID{}, Void, "revoked"
 	}
 	return d.Person, Applied, ""
@@ -322,7 +322,7 @@ func (s *System) standing(ref Ref, reach uint64, at func(*Person, Ref) (string, 
 
 // stranger reports whether a device with stored entries can never become a member. Logs are stored from their first
 // entry, and this one's is not a request to join or has an invalid proof.
-func (s *System) stranger(id DeviceID) bool { return !s.Candidates[id] }
+func (s *System) stranger(id DeviceID) bool { return !s.candidates[id] }
 
 // At returns the organisation and roles that apply to the person's entry at ref: those of the first term that covers
 // its seq, or else of the last.

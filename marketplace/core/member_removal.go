@@ -15,13 +15,13 @@ type Removal struct {
 	Since   Instant
 	Trusted bool
 
-	Until map[DeviceID]uint64 // how far each log was known to whoever changed the roles
-	Held  map[DeviceID]uint64 // how far witnesses held the affected logs at Since
+	until map[DeviceID]uint64 // how far each log was known to whoever changed the roles
+	held  map[DeviceID]uint64 // how far witnesses held the affected logs at Since
 	heard map[DeviceID]uint64 // each log's length when its device received the new roles
 }
 
 // reach returns how far the log of the removed device counts.
-func (r *Removal) reach() uint64 { return max(r.LastGood, r.Held[r.Device]) }
+func (r *Removal) reach() uint64 { return max(r.LastGood, r.held[r.Device]) }
 
 // comesLate reports whether a fact is folded after membership is final. Such facts are statements about names, logs and
 // devices, and do not change who is a member.
@@ -37,8 +37,8 @@ func comesLate(f Fact) bool {
 // not change membership, which depends only on entries that every version can read.
 func (f *systemFold) applyLate(late []*Entry) []Verdict {
 	s := f.cur
-	s.RemovalLog = f.removals()
-	f.removalAt = indexRemovals(s.RemovalLog, func(r *Removal) Ref { return r.Ref })
+	s.removals = f.removals()
+	f.removalAt = indexRemovals(s.removals, func(r *Removal) Ref { return r.Ref })
 	judged := make([]judgement, len(late))
 	for i, e := range late {
 		switch fact := e.Fact.(type) {
@@ -48,7 +48,7 @@ func (f *systemFold) applyLate(late []*Entry) []Verdict {
 			judged[i] = s.announceNode(e)
 		}
 	}
-	f.removalDate = indexRemovals(s.RemovalLog, func(r *Removal) Ref { return r.Dated })
+	f.removalDate = indexRemovals(s.removals, func(r *Removal) Ref { return r.Dated })
 	// A statement counts only within its author's valid log, which another statement may extend. Repeat until stable.
 	counted := map[int]bool{}
 	for more := true; more; {
@@ -95,14 +95,14 @@ func (f *systemFold) removals() []Removal {
 			r := fact.revocation()
 			all = append(all, Removal{Ref: e.Ref, Device: r.Device, LastGood: r.LastGood, Reason: r.Reason})
 		case *MemberRoles:
-			all = append(all, Removal{Ref: e.Ref, Person: fact.Person, Until: fact.until()})
+			all = append(all, Removal{Ref: e.Ref, Person: fact.Person, until: fact.until()})
 		}
 		if len(all) > before {
 			all[before].At = e.Clock.Instant()
 		}
 	}
 	for i := range all {
-		all[i].Held, all[i].heard = map[DeviceID]uint64{}, map[DeviceID]uint64{}
+		all[i].held, all[i].heard = map[DeviceID]uint64{}, map[DeviceID]uint64{}
 	}
 	return all
 }
@@ -130,7 +130,7 @@ func (f *systemFold) dateRemoval(e *Entry, m *MemberDated) judgement {
 	case !found:
 		return judgement{Waiting, "removal"}
 	}
-	r := &f.cur.RemovalLog[at]
+	r := &f.cur.removals[at]
 	r.Dated, r.Since, r.Trusted = e.Ref, m.Since, m.Trusted
 	return judgement{Applied, ""}
 }
@@ -148,7 +148,7 @@ func (f *systemFold) applyLogHeld(e *Entry, h *LogHeld) judgement {
 		}
 		return judgement{Waiting, "date"}
 	}
-	r, self := &s.RemovalLog[at], e.Ref.Device == h.Device
+	r, self := &s.removals[at], e.Ref.Device == h.Device
 	d := s.Devices[h.Device]
 	switch {
 	case h.Seq == 0 || h.Seq > maxSeq || self && h.Seq >= e.Ref.Seq:
@@ -164,7 +164,7 @@ func (f *systemFold) applyLogHeld(e *Entry, h *LogHeld) judgement {
 			r.heard[h.Device] = h.Seq
 		}
 	default:
-		r.Held[h.Device] = max(r.Held[h.Device], h.Seq)
+		r.held[h.Device] = max(r.held[h.Device], h.Seq)
 	}
 	return judgement{Applied, ""}
 }
@@ -186,8 +186,8 @@ func (s *System) follows(id, old DeviceID) bool {
 // computeReaches records how far each removed device's log counts. Of several removals the lowest reach wins.
 func (s *System) computeReaches() {
 	s.reaches = map[DeviceID]uint64{}
-	for i := range s.RemovalLog {
-		r := &s.RemovalLog[i]
+	for i := range s.removals {
+		r := &s.removals[i]
 		if r.Device.IsZero() {
 			continue
 		}
@@ -200,11 +200,11 @@ func (s *System) computeReaches() {
 // endTerms stores in each ended term how far the person's logs went when the change reached them.
 func (s *System) endTerms() {
 	ended := map[ID]int{}
-	for i := range s.RemovalLog {
-		r := &s.RemovalLog[i]
+	for i := range s.removals {
+		r := &s.removals[i]
 		if p := s.Persons[r.Person]; p != nil && ended[r.Person] < len(p.Terms) {
 			t := &p.Terms[ended[r.Person]]
-			t.held, t.heard = r.Held, r.heard
+			t.held, t.heard = r.held, r.heard
 			ended[r.Person]++
 		}
 	}

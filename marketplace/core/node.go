@@ -48,7 +48,7 @@ func (s *System) nameNode(e *Entry, actor Actor, f *NodeNamed) (Outcome, string)
 	case !ValidOrgCode(f.Org):
 		return Void, "invalid"
 	}
-	s.NodesNamed = append(s.NodesNamed, NamedNode{Org: f.Org, Device: f.Device, Since: e.Clock})
+	s.nodesNamed = append(s.nodesNamed, NamedNode{Org: f.Org, Device: f.Device, Since: e.Clock})
 	return Applied, ""
 }
 
@@ -56,7 +56,7 @@ func (s *System) nameNode(e *Entry, actor Actor, f *NodeNamed) (Outcome, string)
 // the latest counts. A registrar can overrule that by naming the earlier key again.
 func (f *systemFold) followNodes() {
 	s := f.cur
-	if len(s.NodesNamed) == 0 {
+	if len(s.nodesNamed) == 0 {
 		return
 	}
 	var successors []*Entry
@@ -66,7 +66,7 @@ func (f *systemFold) followNodes() {
 		}
 	}
 	var all []NamedNode
-	for _, n := range s.NodesNamed {
+	for _, n := range s.nodesNamed {
 		again := slices.ContainsFunc(all, func(o NamedNode) bool { return o.Device == n.Device })
 		all = append(all, n)
 		line := map[DeviceID]bool{n.Device: true}
@@ -77,7 +77,7 @@ func (f *systemFold) followNodes() {
 			}
 		}
 	}
-	s.NodesNamed = all
+	s.nodesNamed = all
 }
 
 // MailDomainsSet is a statement of the email domains to which an organisation lets its guests' details be sent. They are its

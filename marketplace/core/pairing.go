@@ -29,7 +29,7 @@ type Pairing struct {
 
 	Accepted     Clock
 	notes        []Ref
-	AnswersSeen  int
+	answersSeen  int
 	Brief        Briefing
 	keeperSaidNo bool
 	reopened     bool
@@ -315,7 +315,7 @@ func (f *offerFold) note(e *Entry, actor Actor, fact *PairingNoted) (Outcome, st
 	}
 	switch fact.Event {
 	case NoteDetails:
-		p.notes, p.NotedAt, p.AnswersSeen = newest(append(p.notes, e.Ref), maxNotes), at, max(p.AnswersSeen, fact.Answers)
+		p.notes, p.NotedAt, p.answersSeen = newest(append(p.notes, e.Ref), maxNotes), at, max(p.answersSeen, fact.Answers)
 	case NoteConsent:
 		p.ConsentAt, f.offer.ConsentedOn = at, e.Ref.Device
 	case NoteStopped:
@@ -326,7 +326,7 @@ func (f *offerFold) note(e *Entry, actor Actor, fact *PairingNoted) (Outcome, st
 		if fact.Arrival.IsZero() || !f.sys.ActsFor(actor, p.Facts.GuestOrg, e.Date()) {
 			return Void, "not_allowed"
 		}
-		p.Facts.Arrival, p.Brief.Changes, p.AnswersSeen = fact.Arrival, 0, 0 // the counts were of the other record
+		p.Facts.Arrival, p.Brief.Changes, p.answersSeen = fact.Arrival, 0, 0 // the counts were of the other record
 	}
 	return Applied, ""
 }

@@ -69,10 +69,10 @@ func (a *Arrival) Opened(open func(Ref) (map[Field]string, error)) (map[Field]st
 func (a *Arrival) WasMerged() bool { return !a.JoinedTo.IsZero() || len(a.Absorbed) > 0 }
 
 // MovedAt returns when the arrival last changed organisation, or zero.
-func (a *Arrival) MovedAt() Instant { return a.OrgSince }
+func (a *Arrival) MovedAt() Instant { return a.orgSince }
 
 // AskedAfterTaxi reports whether a pickup was requested after transport was last arranged outside Settle.
-func (a *Arrival) AskedAfterTaxi(h *PlannedPickup) bool { return h.Asked > a.TaxiSince }
+func (a *Arrival) AskedAfterTaxi(h *PlannedPickup) bool { return h.Asked > a.taxiSince }
 
 // WasAt reports whether the arrival was moved away from an organisation and has not come back.
 func (a *Arrival) WasAt(org string) bool {

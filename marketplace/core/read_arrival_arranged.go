@@ -25,7 +25,7 @@ func (a *Arrival) ArrangedFor(kind GapKind) bool {
 
 // OutdatesTaxi reports whether the landing has changed since transport was last arranged outside Settle.
 func (a *Arrival) OutdatesTaxi() bool {
-	return !a.TaxiDay().IsZero() && (!a.ArrangedFor(GapPickup) || a.TaxiSince < max(a.LandsSince, a.AirportSince))
+	return !a.TaxiDay().IsZero() && (!a.ArrangedFor(GapPickup) || a.taxiSince < max(a.LandsSince, a.AirportSince))
 }
 
 // TaxiDay returns the day of the landing that such transport was last arranged for, or zero.

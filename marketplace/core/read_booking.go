@@ -202,11 +202,11 @@ func (b *Booking) EndedIn() Ref { return b.ending }
 
 // OwedTo reports whether a device has yet to be briefed. A zero device is owed nothing.
 func (b *Briefing) OwedTo(device DeviceID) bool {
-	return !device.IsZero() && !slices.Contains(b.Devices, device)
+	return !device.IsZero() && !slices.Contains(b.devices, device)
 }
 
 // HasReachedDevice reports whether the details were ever sealed again for a device that lacked them.
-func (b *Briefing) HasReachedDevice() bool { return len(b.Devices) > 0 }
+func (b *Briefing) HasReachedDevice() bool { return len(b.devices) > 0 }
 
 // ReinstatedUntil returns until when another booking has taken this one's place, so that its end is no news. It may be zero.
 func (r *Room) ReinstatedUntil(b *Booking) Instant {

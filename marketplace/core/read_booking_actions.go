@@ -100,7 +100,7 @@ func (b *Booking) undoActions(now Instant, side Side) []BookingAction {
 	switch {
 	case b.State == StateArrived:
 		return []BookingAction{ActUndoArrived}
-	case !b.Reopens(b.State) || b.UndoWaits(now) || b.Undo.ByLead && side != SideGuest:
+	case !b.Reopens(b.State) || b.UndoWaits(now) || b.Undo.byLead && side != SideGuest:
 		return nil
 	case b.State == StateNoShow:
 		return []BookingAction{ActUndoNoShow}

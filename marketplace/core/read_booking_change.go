@@ -60,7 +60,7 @@ func (b *Booking) Agreed() (Range, Pence) {
 	if b.State == StateArrived { // no proposal can move the first night now
 		dates.From = b.Dates.From
 	}
-	if b.Corrected.PlainWeek != 0 { // a corrected rent overrides the change's
+	if b.Corrected.plainWeek != 0 { // a corrected rent overrides the change's
 		return dates, b.Week
 	}
 	return dates, change.Week
@@ -94,14 +94,14 @@ func (b *Booking) WasAlreadyAgreed(e *Entry) bool {
 }
 
 // HasCorrectedRent reports whether a [ChangeProposed] is judged against a rent from before a correction.
-func (b *Booking) HasCorrectedRent() bool { return b.Corrected.PlainWeek != 0 }
+func (b *Booking) HasCorrectedRent() bool { return b.Corrected.plainWeek != 0 }
 
 // UnchangedWeek returns the rent for a [ChangeProposed] that must leave the agreed rent as it is.
 func (b *Booking) UnchangedWeek() Pence {
 	if change := b.awaitedChange(); change != nil {
 		return change.Week
 	}
-	return cmp.Or(b.Corrected.PlainWeek, b.Week)
+	return cmp.Or(b.Corrected.plainWeek, b.Week)
 }
 
 // UnansweredExtension returns the leaving date of the latest proposal, if it was for a longer stay and this computer has

@@ -38,7 +38,7 @@ func (p *Pairing) NamesIn() Ref { return cmp.Or(p.Brief.entry, p.Asked) }
 func (p *Pairing) IsBriefedOn(a *Arrival) bool { return a.Changes <= p.Brief.Changes }
 
 // HasSeenAnswers reports whether the pairing's notes take account of all the guest's answers.
-func (p *Pairing) HasSeenAnswers(a *Arrival) bool { return len(a.Journey.Answers) <= p.AnswersSeen }
+func (p *Pairing) HasSeenAnswers(a *Arrival) bool { return len(a.Journey.Answers) <= p.answersSeen }
 
 // OfferLasts is how long an offer counts as confirmed. After that, its volunteer is asked last.
 const OfferLasts = 90 // days

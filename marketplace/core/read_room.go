@@ -84,7 +84,7 @@ func (r *Room) ChecksOver(today Date) bool { return !r.CheckedUntil.IsZero() && 
 func (r *Room) HostPerson() ID { return cmp.Or(r.Facts.Host, r.Owner) }
 
 // OwnerNamedAfter reports whether the room's owner was last set after a time.
-func (r *Room) OwnerNamedAfter(then Clock) bool { return r.OwnerNamed > then }
+func (r *Room) OwnerNamedAfter(then Clock) bool { return r.ownerNamed > then }
 
 // HasFormerHost reports whether the room has passed from one host to another.
 func (r *Room) HasFormerHost() bool { return len(r.formerHosts) > 0 }

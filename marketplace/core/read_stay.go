@@ -32,37 +32,37 @@ func (r StayReport) differsFrom(on Date) bool { return !r.By.IsZero() && r.On !=
 
 // DisputedArrival returns the report that contradicts an arrival which is counted as planned, if there is one.
 func (b *Booking) DisputedArrival() (StayReport, bool) {
-	return b.Reports.Came, b.Reports.Came.differsFrom(b.ArrivedOn) && b.DueToCome(b.ArrivedOn)
+	return b.reports.came, b.reports.came.differsFrom(b.ArrivedOn) && b.DueToCome(b.ArrivedOn)
 }
 
 // DisputedDeparture is [Booking.DisputedArrival] for the departure.
 func (b *Booking) DisputedDeparture() (StayReport, bool) {
-	return b.Reports.Left, b.Reports.Left.differsFrom(b.LeftOn) && b.DueToLeave(b.LeftOn)
+	return b.reports.left, b.reports.left.differsFrom(b.LeftOn) && b.dueToLeave(b.LeftOn)
 }
 
 // ArrivalOverrules reports whether a device needs a note to record the booked first day, because a report would outlast
 // a plain record.
 func (b *Booking) ArrivalOverrules(on Date, by DeviceID) bool {
-	return b.DueToCome(on) && b.Reports.Came.outlasts(on, b.ArrivedOn, by)
+	return b.DueToCome(on) && b.reports.came.outlasts(on, b.ArrivedOn, by)
 }
 
 // DepartureOverrules is [Booking.ArrivalOverrules] for the booked last day.
 func (b *Booking) DepartureOverrules(on Date, by DeviceID) bool {
-	return b.DueToLeave(on) && b.Reports.Left.outlasts(on, b.LeftOn, by)
+	return b.dueToLeave(on) && b.reports.left.outlasts(on, b.LeftOn, by)
 }
 
 func (r StayReport) outlasts(booked, counted Date, by DeviceID) bool {
-	return r.differsFrom(booked) && (booked == counted || r.Device != by)
+	return r.differsFrom(booked) && (booked == counted || r.device != by)
 }
 
 // OnlyLeadsUndoEnd reports whether the guest's side recorded the end, so that the host cannot undo it.
-func (b *Booking) OnlyLeadsUndoEnd() bool { return b.Undo.ByLead }
+func (b *Booking) OnlyLeadsUndoEnd() bool { return b.Undo.byLead }
 
 // UndoWasRefused reports whether the keeper could not hold the nights again.
-func (b *Booking) UndoWasRefused() bool { return b.Undo.Refused }
+func (b *Booking) UndoWasRefused() bool { return b.Undo.refused }
 
 // NoteWasUndone reports whether older versions still prefer an undone note to plain dates.
-func (b *Booking) NoteWasUndone() bool { return b.Undo.Noted }
+func (b *Booking) NoteWasUndone() bool { return b.Undo.noted }
 
 // undoPatience is how long an undoing waits for the keeper. By then the guest's lead has made other plans.
 const undoPatience = Instant(14 * 24 * 60 * 60)
@@ -85,7 +85,7 @@ func (b *Booking) Reopening() (nights Range, until Instant) {
 // NotReopened says why an undone departure or no-show has not reopened the booking. It is empty if there is none.
 func (b *Booking) NotReopened(now Instant) string {
 	switch {
-	case b.Undo.Refused:
+	case b.Undo.refused:
 		return "The booking could not be reopened because some of its nights were blocked or booked for someone else. " +
 			"If the guest still needs a bed, they need another room."
 	case b.UndoWaits(now):

@@ -24,7 +24,7 @@ func (s *System) selfAppointedIn(person ID, terms []Term, has func(Actor) bool) 
 	if began == 0 || began == len(terms) { // they were invited with it, or do not have it
 		return false
 	}
-	for _, r := range s.RemovalLog { // each change of roles begins one term
+	for _, r := range s.removals { // each change of roles begins one term
 		if r.Person != person {
 			continue
 		}
@@ -74,7 +74,7 @@ func (s *System) WorkedFor(p *Person, org string, e *Entry, today Date) bool {
 		return true
 	}
 	terms := p.Terms
-	for _, r := range s.RemovalLog { // each change of roles ends one term
+	for _, r := range s.removals { // each change of roles ends one term
 		if r.Person != p.ID || len(terms) == 0 {
 			continue
 		}
@@ -113,8 +113,8 @@ func (s *System) Follows(f Fact) []Ref {
 		if p := s.Persons[id]; p != nil {
 			add(p.Added())
 		}
-		for i := range s.RemovalLog {
-			if r := &s.RemovalLog[i]; !id.IsZero() && r.Person == id {
+		for i := range s.removals {
+			if r := &s.removals[i]; !id.IsZero() && r.Person == id {
 				add(r.Ref)
 			}
 		}
@@ -159,13 +159,13 @@ func (s *System) Follows(f Fact) []Ref {
 			add(s.Caps[len(s.Caps)-1].Ref)
 		}
 	case *MemberDated:
-		for i := range s.RemovalLog {
-			if s.RemovalLog[i].Ref == f.Of {
-				add(s.RemovalLog[i].Dated)
+		for i := range s.removals {
+			if s.removals[i].Ref == f.Of {
+				add(s.removals[i].Dated)
 			}
 		}
 	case *NodePlaced: // a clock that was set back since
-		for _, n := range s.NodesAnnounced {
+		for _, n := range s.nodesAnnounced {
 			add(n.Placed)
 		}
 	}

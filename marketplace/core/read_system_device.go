@@ -30,8 +30,8 @@ func (s *System) LostBy(person ID) DeviceID { return s.Lost()[person] }
 // Lost is [System.LostBy] for everyone who has such a computer.
 func (s *System) Lost() map[ID]DeviceID {
 	lost := map[ID]DeviceID{}
-	for i := range s.RemovalLog {
-		r := &s.RemovalLog[i]
+	for i := range s.removals {
+		r := &s.removals[i]
 		switch d := s.Devices[r.Device]; {
 		case d == nil || r.Reason != ReasonLost || r.Dated.IsZero():
 		case r.Trusted:
@@ -57,12 +57,12 @@ func (s *System) SuccessorsOf(id DeviceID) []DeviceID {
 
 // Disowned returns, sorted by id, the successors that their predecessor's revocation excluded.
 func (s *System) Disowned() []DeviceID {
-	return slices.SortedFunc(maps.Keys(s.Excluded), CompareDevices)
+	return slices.SortedFunc(maps.Keys(s.excluded), CompareDevices)
 }
 
 // IsDisowned reports whether a device is one of [System.Disowned].
 func (s *System) IsDisowned(id DeviceID) bool {
-	_, excluded := s.Excluded[id]
+	_, excluded := s.excluded[id]
 	return excluded
 }
 
@@ -96,15 +96,15 @@ func (s *System) VouchedSeq(r *Removal, id DeviceID, next Ref, m LogMemory) uint
 }
 
 // Counted returns how much of a log already counts as written before the removal.
-func (r *Removal) Counted(id DeviceID) uint64 { return max(r.LastGood, r.Until[id], r.Held[id]) }
+func (r *Removal) Counted(id DeviceID) uint64 { return max(r.LastGood, r.until[id], r.held[id]) }
 
 // Removals returns the revocations and changes of roles in effect, in the order of their entries.
-func (s *System) Removals() []Removal { return slices.Clone(s.RemovalLog) }
+func (s *System) Removals() []Removal { return slices.Clone(s.removals) }
 
 // Undated returns the revocations by another device that have no date and that set their device's cut.
 func (s *System) Undated() []Removal {
 	var all []Removal
-	for _, r := range s.RemovalLog {
+	for _, r := range s.removals {
 		if d := s.Devices[r.Device]; d != nil && r.Dated.IsZero() && r.Ref.Device != r.Device && r.LastGood == d.LastGood {
 			all = append(all, r)
 		}
@@ -114,7 +114,7 @@ func (s *System) Undated() []Removal {
 
 // Recovered returns the changes of roles that the recovery file made.
 func (s *System) Recovered() []Removal {
-	return slices.DeleteFunc(slices.Clone(s.RemovalLog), func(r Removal) bool {
+	return slices.DeleteFunc(slices.Clone(s.removals), func(r Removal) bool {
 		return r.Person.IsZero() || !s.IsRecovery(r.Ref.Device)
 	})
 }
@@ -125,7 +125,7 @@ func (s *System) IsRecovery(device DeviceID) bool {
 	const mostEntries = 4 // joining, one action with its date, and removing itself
 	d := s.Devices[device]
 	return d != nil && d.Root && d.Revoked && d.LastGood <= mostEntries &&
-		slices.ContainsFunc(s.RemovalLog, func(r Removal) bool { return r.Device == device && r.Ref.Device == device })
+		slices.ContainsFunc(s.removals, func(r Removal) bool { return r.Device == device && r.Ref.Device == device })
 }
 
 // EarlierKeys returns the keys that a computer had before this one, the latest first.
@@ -164,8 +164,8 @@ func (s *System) known() map[DeviceID]bool {
 func DevicesInEither(a, b *System) map[DeviceID]bool {
 	all := a.known()
 	maps.Copy(all, b.known())
-	maps.Copy(all, a.Candidates)
-	maps.Copy(all, b.Candidates)
+	maps.Copy(all, a.candidates)
+	maps.Copy(all, b.candidates)
 	return all
 }
 
@@ -173,7 +173,7 @@ func DevicesInEither(a, b *System) map[DeviceID]bool {
 func (s *System) JudgesAlike(o *System, id DeviceID) bool {
 	cutS, isCutS := s.cuts[id]
 	cutO, isCutO := o.cuts[id]
-	if cutS != cutO || isCutS != isCutO || s.reaches[id] != o.reaches[id] || s.refused[id] != o.refused[id] || s.Candidates[id] != o.Candidates[id] {
+	if cutS != cutO || isCutS != isCutO || s.reaches[id] != o.reaches[id] || s.refused[id] != o.refused[id] || s.candidates[id] != o.candidates[id] {
 		return false
 	}
 	ds, do := s.Devices[id], o.Devices[id]

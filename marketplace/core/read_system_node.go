@@ -7,7 +7,7 @@ import (
 
 // NodeOf returns the node that an organisation has named.
 func (s *System) NodeOf(org string, on Date) (node NamedNode) {
-	for _, next := range s.NodesNamed {
+	for _, next := range s.nodesNamed {
 		if s.OrgOn(next.Org, on) != s.OrgOn(org, on) {
 			continue
 		}
@@ -25,7 +25,7 @@ func (s *System) NodeOf(org string, on Date) (node NamedNode) {
 
 // NamedNodes returns the node of each organisation that has named one.
 func (s *System) NamedNodes(on Date) (all []NamedNode) {
-	for _, n := range s.NodesNamed {
+	for _, n := range s.nodesNamed {
 		if node := s.NodeOf(n.Org, on); !node.Device.IsZero() && !slices.Contains(all, node) {
 			all = append(all, node)
 		}
@@ -35,12 +35,12 @@ func (s *System) NamedNodes(on Date) (all []NamedNode) {
 
 // WasNamed reports whether a device is, or ever was, a named node.
 func (s *System) WasNamed(device DeviceID) bool {
-	return slices.ContainsFunc(s.NodesNamed, func(n NamedNode) bool { return n.Device == device })
+	return slices.ContainsFunc(s.nodesNamed, func(n NamedNode) bool { return n.Device == device })
 }
 
 // NamedFor returns the organisation that last named a device as its node.
 func (s *System) NamedFor(device DeviceID) (org string, named bool) {
-	for _, n := range slices.Backward(s.NodesNamed) {
+	for _, n := range slices.Backward(s.nodesNamed) {
 		if n.Device == device {
 			return n.Org, true
 		}
@@ -49,15 +49,15 @@ func (s *System) NamedFor(device DeviceID) (org string, named bool) {
 }
 
 // IsReadyNode reports whether a device has written [NodeReady].
-func (s *System) IsReadyNode(device DeviceID) bool { return slices.Contains(s.NodesReady, device) }
+func (s *System) IsReadyNode(device DeviceID) bool { return slices.Contains(s.nodesReady, device) }
 
 // Announcement returns a node's latest announcement of its addresses.
 func (s *System) Announcement(device DeviceID) (Node, bool) {
-	i := slices.IndexFunc(s.NodesAnnounced, func(n Node) bool { return n.Device == device })
+	i := slices.IndexFunc(s.nodesAnnounced, func(n Node) bool { return n.Device == device })
 	if i < 0 {
 		return Node{}, false
 	}
-	return s.NodesAnnounced[i], true
+	return s.nodesAnnounced[i], true
 }
 
 // AlwaysOnName is the member's name that is reserved for always-on computers. It is stored, so it must never change.
@@ -73,7 +73,7 @@ func (s *System) IsAlwaysOn(member ID, name string) bool {
 		return true
 	}
 	owns := func(n NamedNode) bool { return s.Devices[n.Device] != nil && s.Devices[n.Device].Person == member }
-	if !slices.ContainsFunc(s.NodesNamed, owns) {
+	if !slices.ContainsFunc(s.nodesNamed, owns) {
 		return false
 	}
 	for id, d := range s.Devices {
@@ -86,7 +86,7 @@ func (s *System) IsAlwaysOn(member ID, name string) bool {
 
 // Nodes returns the active always-on devices, sorted by id.
 func (s *System) Nodes() []Node {
-	return slices.DeleteFunc(slices.Clone(s.NodesAnnounced), func(n Node) bool {
+	return slices.DeleteFunc(slices.Clone(s.nodesAnnounced), func(n Node) bool {
 		_, ok := s.ActorOf(n.Device)
 		return !ok
 	})

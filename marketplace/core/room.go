@@ -30,7 +30,7 @@ type Room struct {
 
 	Kept       Epoch    // the current epoch; Epoch is its number
 	ClaimedOn  DeviceID // the device on which its host claimed it
-	OwnerNamed Clock    // when Owner was last set
+	ownerNamed Clock    // when Owner was last set
 	Owner      ID       // the member for whom leads manage it; see HostPerson
 	HomeSince  Instant  // when it was last put into another home; zero if never
 
@@ -346,7 +346,7 @@ func (r *Room) nameOwner(sys *System, actor Actor, fact *RoomOwner, e *Entry) (O
 	if r.Facts.Supply != SupplyHome || !sys.ActsFor(actor, r.Facts.HostOrg, e.Date()) {
 		return Void, "not_allowed"
 	}
-	if r.Owner, r.OwnerNamed = fact.Person, e.Clock; r.FirstOwner.IsZero() {
+	if r.Owner, r.ownerNamed = fact.Person, e.Clock; r.FirstOwner.IsZero() {
 		r.FirstOwner = fact.Person
 	}
 	return Applied, ""

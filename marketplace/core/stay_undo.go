@@ -31,11 +31,11 @@ func (KeeperRefusedUndo) Version() uint { return 1 }
 type stayUndo struct {
 	Step    Step // the undoing, or the keeper's refusal; zero once the booking ends again
 	Ask     ID   // while it waits for the keeper: the change that the keeper's answer names
-	Refused bool
-	ByLead  bool    // the guest's side recorded the end, so the host cannot undo it
+	refused bool
+	byLead  bool    // the guest's side recorded the end, so the host cannot undo it
 	was     stayEnd // the end that was undone
 	came    Date    // an arrival that was undone, which older versions still show
-	Noted   bool    // a note was undone, which older versions still prefer to plain dates
+	noted   bool    // a note was undone, which older versions still prefer to plain dates
 }
 
 // stayEnd is how a booking ended.
@@ -64,7 +64,7 @@ func (b *Booking) noteEnd(fact Fact, byLead bool) {
 	default:
 		return
 	}
-	b.Undo = stayUndo{ByLead: b.Undo.ByLead || byLead, came: b.Undo.came, Noted: b.Undo.Noted}
+	b.Undo = stayUndo{byLead: b.Undo.byLead || byLead, came: b.Undo.came, noted: b.Undo.noted}
 }
 
 func (f *roomFold) undoStay(e *Entry, b *Booking, a Actor, fact *StayUndone) string {
@@ -80,7 +80,7 @@ func (f *roomFold) undoStay(e *Entry, b *Booking, a Actor, fact *StayUndone) str
 		f.dropNotes(b)
 	case !b.Reopens(b.State) && (!going || !notedLeft):
 		return "over"
-	case b.Undo.ByLead && !guest:
+	case b.Undo.byLead && !guest:
 		return "not_allowed"
 	default:
 		if b.State == StateNoShow {
@@ -92,7 +92,7 @@ func (f *roomFold) undoStay(e *Entry, b *Booking, a Actor, fact *StayUndone) str
 		f.reopenIfHeld(e, b)
 	}
 	b.step(e, a.Person, what)
-	b.Undo.Step, b.Undo.Refused = b.Trail[len(b.Trail)-1], false
+	b.Undo.Step, b.Undo.refused = b.Trail[len(b.Trail)-1], false
 	return ""
 }
 
@@ -113,13 +113,13 @@ func (f *roomFold) reopenIfHeld(e *Entry, b *Booking) bool {
 	if b.ArrivedOn.IsZero() {
 		b.State = StateConfirmed
 	}
-	b.Undo.Ask, b.Undo.was, b.Undo.ByLead = ID{}, was, false
+	b.Undo.Ask, b.Undo.was, b.Undo.byLead = ID{}, was, false
 	f.dateNights(e, b)
 	return true
 }
 
 func (f *roomFold) dropNotes(b *Booking) {
-	b.Undo.Noted = b.Undo.Noted || f.notes[b.ID] != nil
+	b.Undo.noted = b.Undo.noted || f.notes[b.ID] != nil
 	delete(f.notes, b.ID)
 	kept := f.noted[:0]
 	for _, at := range f.noted {
@@ -152,7 +152,7 @@ func (f *roomFold) endAgain(e *Entry, b *Booking) {
 func (f *roomFold) answerUndo(e *Entry, b *Booking) {
 	if !f.reopenIfHeld(e, b) {
 		b.step(e, f.writer(e), "could not reopen the booking because the nights are not available")
-		b.Undo.Step, b.Undo.Ask, b.Undo.Refused = b.Trail[len(b.Trail)-1], ID{}, true
+		b.Undo.Step, b.Undo.Ask, b.Undo.refused = b.Trail[len(b.Trail)-1], ID{}, true
 	}
 }
 

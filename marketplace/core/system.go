@@ -23,19 +23,19 @@ type System struct {
 	left       map[DeviceID]bool   // revoked because their persons have left
 	cuts       map[DeviceID]uint64 // last seq in effect of each revoked device, member or not
 	refused    map[DeviceID]bool   // devices whose admission is void
-	Candidates map[DeviceID]bool   // devices whose first entry could still admit them
+	candidates map[DeviceID]bool   // devices whose first entry could still admit them
 	invited    map[Ref]ID          // the person whom each invitation in effect is for
 
 	withdrawn map[Ref]bool            // invitations that nobody can use any more
 	ended     map[DeviceID]bool       // revoked by version 1: no successor that comes later in the order
 	spared    map[DeviceID][]DeviceID // revoked by version 2: the successors that stay, by their ids
-	Excluded  map[DeviceID]DeviceID   // successors excluded by that, with their predecessors
+	excluded  map[DeviceID]DeviceID   // successors excluded by that, with their predecessors
 
-	RemovalLog     []Removal           // in the order of their entries
+	removals       []Removal           // in the order of their entries
 	reaches        map[DeviceID]uint64 // how far removed devices' logs count, except for membership
-	NodesAnnounced []Node              // each node's latest announcement, sorted by id
-	NodesNamed     []NamedNode         // in the order of their entries
-	NodesReady     []DeviceID          // see NodeReady
+	nodesAnnounced []Node              // each node's latest announcement, sorted by id
+	nodesNamed     []NamedNode         // in the order of their entries
+	nodesReady     []DeviceID          // see NodeReady
 }
 
 // Person is a member: somebody on the staff of one organisation, with roles there.
@@ -352,11 +352,11 @@ func (s *System) announceNode(e *Entry) judgement {
 		return judgement{outcome, why}
 	}
 	now := Node{Device: e.Ref.Device, Placed: e.Ref, At: e.Clock.Instant()}
-	at, known := slices.BinarySearchFunc(s.NodesAnnounced, now, func(a, b Node) int { return CompareDevices(a.Device, b.Device) })
+	at, known := slices.BinarySearchFunc(s.nodesAnnounced, now, func(a, b Node) int { return CompareDevices(a.Device, b.Device) })
 	if known {
-		s.NodesAnnounced[at] = now
+		s.nodesAnnounced[at] = now
 	} else {
-		s.NodesAnnounced = slices.Insert(s.NodesAnnounced, at, now)
+		s.nodesAnnounced = slices.Insert(s.nodesAnnounced, at, now)
 	}
 	return judgement{Applied, ""}
 }

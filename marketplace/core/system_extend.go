@@ -210,7 +210,7 @@ func (x *extension) join(e *Entry, j *MemberJoined) bool {
 	if j.Proof != ProofInvitation || e.Ref.Seq != 1 || invited == nil || x.base.refs[j.Invitation] || x.base.devices[id] {
 		return false
 	}
-	if _, cut := s.cuts[id]; cut || s.Candidates[id] {
+	if _, cut := s.cuts[id]; cut || s.candidates[id] {
 		return false
 	}
 	at, usable := x.findInvitation(invited)
@@ -226,7 +226,7 @@ func (x *extension) join(e *Entry, j *MemberJoined) bool {
 	person.Present = true
 	writableMap(&s.Persons, &x.copied.persons)[person.ID] = &person
 	writableMap(&s.Devices, &x.copied.devices)[id] = &Device{ID: id, Person: person.ID, Recipient: j.Recipient, Joined: e.Ref}
-	writableMap(&s.Candidates, &x.copied.candidates)[id] = true
+	writableMap(&s.candidates, &x.copied.candidates)[id] = true
 	writableList(&s.Invitations, &x.copied.invitations)[at].Uses = []DeviceID{id}
 	return true
 }

@@ -128,14 +128,14 @@ func (f *systemFold) round() {
 		if f.disputed[i] {
 			f.outcomes[i] = judgement{Void, "disputed"}
 			if e.Ref.Seq == 1 {
-				f.cur.Candidates[e.Ref.Device] = true
+				f.cur.candidates[e.Ref.Device] = true
 			}
 			continue
 		}
 		outcome, why := f.apply(e)
 		f.outcomes[i] = judgement{outcome, why}
 		if e.Ref.Seq == 1 && (why != "proof" && why != "expired" && why != "other_system" && why != "misplaced") {
-			f.cur.Candidates[e.Ref.Device] = true
+			f.cur.candidates[e.Ref.Device] = true
 		}
 	}
 	f.cur.close()
@@ -189,7 +189,7 @@ func (f *systemFold) apply(e *Entry) (Outcome, string) {
 	case *NodeNamed:
 		return f.cur.nameNode(e, actor, fact)
 	case *NodeReady:
-		f.cur.NodesReady = append(f.cur.NodesReady, e.Ref.Device)
+		f.cur.nodesReady = append(f.cur.nodesReady, e.Ref.Device)
 		return Applied, ""
 	case *CapServiced:
 		return f.cur.serviceCap(actor, fact)
@@ -294,10 +294,10 @@ type systemSizes struct{ invitations, devices, rings, revocations int }
 func newSystem(n systemSizes) *System {
 	return &System{
 		Persons: make(map[ID]*Person, n.invitations), Devices: make(map[DeviceID]*Device, n.devices), Orgs: map[string]*Org{},
-		Candidates: make(map[DeviceID]bool, n.devices), invited: make(map[Ref]ID, n.invitations),
+		candidates: make(map[DeviceID]bool, n.devices), invited: make(map[Ref]ID, n.invitations),
 		cuts: make(map[DeviceID]uint64, n.revocations), spared: make(map[DeviceID][]DeviceID, n.revocations),
 		left: map[DeviceID]bool{}, refused: map[DeviceID]bool{}, withdrawn: map[Ref]bool{},
-		ended: map[DeviceID]bool{}, Excluded: map[DeviceID]DeviceID{},
+		ended: map[DeviceID]bool{}, excluded: map[DeviceID]DeviceID{},
 	}
 }
 

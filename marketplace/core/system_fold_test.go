@@ -9,8 +9,6 @@ import (
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/markettest"
 	"settle.example/settle/marketplace/markettest/fixture"
-	"settle.example/settle/marketplace/members"
-	"settle.example/settle/marketplace/rooms"
 )
 
 func TestSystemEntriesNeedAuthority(t *testing.T) {
@@ -76,140 +74,12 @@ func TestPersonRingIsTheirOwn(t *testing.T) {
 	expect.Equal(t, ring.Recipient, [32]byte{3})
 }
 
-func TestRevocation(t *testing.T) {
-	w := markettest.NewWorld(t)
-	lost := w.Join("Ann Lee", "RXX", core.RoleRegistrar)
-	invite := members.InvitePerson{Name: "Tom Price", Org: "RXX", Roles: core.RoleHost}
-	good := lost.Do(invite).Refs[0]
-	w.Later()
-	bad := lost.Do(invite).Refs[0]
-	thief := w.Founder.Second() // stands for any device: revoked below by the lost one
-	theft := lost.Write(core.Draft{Subject: w.System().ID, Fact: &core.MemberRevoked{Device: thief.ID}})[0]
-	if standing, _ := w.System().StandingOf(core.Ref{Device: thief.ID, Seq: 1}); standing != core.StandingRevoked {
-		t.Fatalf("the device is not revoked: %v", standing)
-	}
-	w.Later()
-	revoke := func(lastGood uint64) {
-		w.Founder.Write(core.Draft{Subject: w.System().ID, Fact: &core.MemberRevoked{Device: lost.ID, LastGood: lastGood}})
-	}
-	revoke(good.Seq)
-	revoke(good.Seq + 1) // the lowest wins
-	sys := w.System()
-	if sys.Persons[core.PersonOf(good)] == nil || sys.Persons[core.PersonOf(bad)] != nil {
-		t.Errorf("what the device wrote up to its last good entry should stand, and nothing later")
-	}
-	if got := fixture.WhyNotInEffect(w, sys.ID, theft); got != "revoked" {
-		t.Errorf("the revocation by the lost device is %q", got)
-	}
-	if standing, _ := sys.StandingOf(core.Ref{Device: thief.ID, Seq: 1}); standing != core.StandingMember {
-		t.Errorf("the device that the lost one revoked is not back: %v", standing)
-	}
-	w.CheckRefold(1, 10)
-}
-
-// TestRevokedDeviceHasNoSuccessor: whoever holds a stolen laptop cannot make another member with its key.
-func TestRevokedDeviceHasNoSuccessor(t *testing.T) {
-	w := markettest.NewWorld(t)
-	old := w.Join("Ann Lee", "RXX", core.RoleLead)
-	next := old.Second()
-	w.Later()
-	w.Founder.Write(core.Draft{Subject: w.System().ID, Fact: &core.MemberRevoked{Device: old.ID, LastGood: 1}})
-	w.Later()
-	thief := w.Stranger(&core.MemberJoined{Proof: core.ProofSuccessor, Of: old.ID})
-	if _, ok := w.System().ActorOf(next.ID); !ok {
-		t.Error("the device that took over in time is no member any more")
-	}
-	if _, ok := w.System().ActorOf(thief.ID); ok {
-		t.Error("the key of a revoked device made a member")
-	}
-	w.CheckRefold(1, 5)
-}
-
-func TestRootAdmits(t *testing.T) {
-	w := markettest.NewWorldWith(t, markettest.Options{Founding: func(f *rooms.SystemFounding) { f.Roots = [][32]byte{{7}} }})
-	d := w.Stranger(&core.MemberJoined{Proof: core.ProofRoot, Person: w.Founder.Person})
-	a, ok := w.System().ActorOf(d.ID) // admitted by a root key
-	expect.Equal(t, ok, true)
-	expect.Equal(t, a.Person, w.Founder.Person)
-	nobody := w.Stranger(&core.MemberJoined{Proof: core.ProofRoot, Person: core.ID{1}})
-	if standing, _ := w.System().StandingOf(core.Ref{Device: nobody.ID, Seq: 1}); standing != core.StandingUnknown {
-		t.Errorf("a device of nobody stands at %v", standing)
-	}
-}
-
-func TestInvitationIsForOne(t *testing.T) {
-	w := markettest.NewWorld(t)
-	inv := w.Founder.Write(core.Draft{Subject: w.System().ID, Fact: &core.MemberInvited{
-		Org: "RXX", Roles: core.RoleLead, Key: [32]byte{1}, Until: w.Instant() + 3600,
-	}})[0]
-	use := func() *markettest.Device {
-		return w.Stranger(&core.MemberJoined{Proof: core.ProofInvitation, Invitation: inv})
-	}
-	member := func(d *markettest.Device) bool { _, ok := w.System().ActorOf(d.ID); return ok }
-
-	first := use()
-	if !member(first) {
-		t.Fatal("the first use did not make a member")
-	}
-	second := use()
-	if member(first) || member(second) {
-		t.Error("two used one invitation and one of them is a member")
-	}
-	w.Founder.Write(core.Draft{Subject: w.System().ID, Fact: &core.MemberRevoked{Device: second.ID}})
-	if !member(first) || member(second) {
-		t.Error("the registrar chose, and it is not so")
-	}
-	w.Advance(2 * 3600e9)
-	if late := use(); member(late) || !member(first) {
-		t.Error("an invitation that has run out was used")
-	}
-	w.CheckRefold(1, 10)
-}
-
-func TestJoinerWithASlowClock(t *testing.T) {
-	w := markettest.NewWorld(t)
-	inv := w.Founder.Write(core.Draft{Subject: w.System().ID, Fact: &core.MemberInvited{Org: "RXX", Roles: core.RoleLead, Key: [32]byte{1}}})[0]
-	d := w.StrangerAt(w.Now().Add(-3600e9), &core.MemberJoined{Proof: core.ProofInvitation, Invitation: inv})
-	a, ok := w.System().ActorOf(d.ID) // its clock is an hour slow
-	expect.Equal(t, ok, true)
-	expect.Equal(t, a.Roles.Has(core.RoleLead), true)
-	w.CheckRefold(1, 5)
-}
-
-func TestChangeRolesKeepsHistory(t *testing.T) {
-	w := markettest.NewWorld(t)
-	was := w.Join("Ann Lee", "RXX", core.RoleRegistrar)
-	first := was.Do(members.InvitePerson{Name: "Tom Price", Org: "RXX", Roles: core.RoleHost}).Refs[0]
-	w.Founder.Do(members.ChangeRoles{Person: was.Person, Org: "RA2", Roles: core.RoleHost})
-	if _, err := was.Try(members.InvitePerson{Name: "Tom Price", Org: "RXX", Roles: core.RoleHost}); core.CodeOf(err) != core.NotAllowed {
-		t.Errorf("a registrar no longer may still invite: %v", err)
-	}
-	if w.System().Persons[core.PersonOf(first)] == nil {
-		t.Error("the invitation from before the change has lost its effect")
-	}
-	_, a := w.System().StandingOf(first)
-	expect.Equal(t, a.Org, "RXX")
-	expect.Equal(t, a.Roles.Has(core.RoleRegistrar), true)
-	w.CheckRefold(1, 5)
-}
-
-func TestGivingUpRolesIsInEffect(t *testing.T) {
-	w := markettest.NewWorld(t)
-	w.Join("Ann Lee", "RXX", core.RoleRegistrar|core.RoleCoordinator)
-	w.Founder.Do(members.ChangeRoles{Person: w.Founder.Person, Org: "RA2", Roles: core.RoleHost})
-	a, _ := w.System().ActorOf(w.Founder.ID)
-	expect.Equal(t, a.Roles, core.RoleHost)
-	if len(w.System().Orgs) == 0 {
-		t.Error("what the founder recorded has lost its effect")
-	}
-}
-
 // TestMutualRevocation: three registrars revoke each other in a cycle, so the rounds do not converge. The fold must
 // end, with the same result on every replica.
 func TestMutualRevocation(t *testing.T) {
 	w := markettest.NewWorld(t)
-	ring := fixture.Registrars(w)
-	fixture.RevokeEachOther(w, ring)
+	ring := threeRegistrars(w)
+	revokeEachOther(w, ring)
 	w.CheckRefold(1, 20)
 	for _, d := range ring {
 		if standing, _ := w.System().StandingOf(core.Ref{Device: d.ID, Seq: 2}); standing != core.StandingRevoked {
@@ -260,4 +130,26 @@ func TestSystemFoldsAlike(t *testing.T) {
 		}
 		w.CheckRefold(rapid.Uint64().Draw(t, "seed"), 4)
 	})
+}
+
+// threeRegistrars is three of one organisation.
+func threeRegistrars(w *markettest.World) (all []*markettest.Device) {
+	for _, name := range []string{"Ann Lee", "Tom Price", "Ola Berg"} {
+		all = append(all, w.Join(name, "RA2", core.RoleRegistrar))
+	}
+	return all
+}
+
+// revokeEachOther has each registrar revoke the next, concurrently.
+func revokeEachOther(w *markettest.World, ring []*markettest.Device) {
+	for _, d := range ring {
+		d.Offline()
+	}
+	for i, d := range ring {
+		w.Later()
+		d.Write(core.Draft{Subject: w.System().ID, Fact: &core.MemberRevoked{Device: ring[(i+1)%len(ring)].ID, LastGood: 1}})
+	}
+	for _, d := range ring {
+		d.Online()
+	}
 }

@@ -143,13 +143,13 @@ func sameArrivalFacts(f core.ArrivalFacts, o core.ArrivalFacts) bool {
 	return reflect.DeepEqual(f, o)
 }
 
-// ImportedView shows an arrival as its row leaves it.
-type ImportedView struct {
+// importedView shows an arrival as its row leaves it.
+type importedView struct {
 	command.View
 	arrival *core.Arrival
 }
 
-func (v ImportedView) Arrival(core.ID) (*core.Arrival, error) { return v.arrival, nil }
+func (v importedView) Arrival(core.ID) (*core.Arrival, error) { return v.arrival, nil }
 
 // withJourney appends the journey's entries to the drafts of the row's arrival. id is zero for a new one.
 func withJourney(v command.View, j *arrivals.ImportedJourney, id core.ID, drafts []core.Draft) ([]core.Draft, error) {
@@ -182,7 +182,7 @@ func withJourney(v command.View, j *arrivals.ImportedJourney, id core.ID, drafts
 	if j.OwnHome && isNew {
 		commands = append(commands, arrivals.RecordOwnHome{Arrival: a.ID})
 	}
-	more, err := command.Batch{Commands: commands}.Decide(ImportedView{v, &a})
+	more, err := command.Batch{Commands: commands}.Decide(importedView{v, &a})
 	return append(drafts, more...), err
 }
 
@@ -214,7 +214,7 @@ func journeyCommands(v command.View, j *arrivals.ImportedJourney, a *core.Arriva
 	return all, nil
 }
 
-func (v ImportedView) Unwrap() command.View { return v.View }
+func (v importedView) Unwrap() command.View { return v.View }
 
 // withoutWorkplaceLine removes the line in which an import kept a workplace that it did not recognise.
 func withoutWorkplaceLine(note string) string {

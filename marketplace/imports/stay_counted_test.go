@@ -24,23 +24,23 @@ func TestImportedNightsKeepTheDateOfTheirImport(t *testing.T) {
 	removed := imported("A", 1, 8, 15)
 	removed.Fact = &core.StayImported{Org: "A", Stay: core.ID{1}}
 
-	type theImports = []command.Statement
+	type statements = []command.Statement
 	type nightsByStay = [][]core.LateNights
 	for _, c := range []struct {
 		name  string
-		later theImports
+		later statements
 		want  nightsByStay
 	}{
 		{"once", nil, nightsByStay{{late(1, 8, 10)}}},
-		{"twice", theImports{imported("A", 1, 8, 20)}, nightsByStay{{late(1, 8, 10)}}},
-		{"extended", theImports{imported("A", 1, 12, 20)}, nightsByStay{{late(1, 8, 10), late(8, 12, 20)}}},
-		{"shortened", theImports{imported("A", 3, 6, 20)}, nightsByStay{{late(3, 6, 10)}}},
-		{"removed", theImports{removed}, nil},
-		{"put back", theImports{removed, imported("A", 1, 8, 20)}, nightsByStay{{late(1, 8, 20)}}},
-		{"another organisation", theImports{imported("B", 1, 8, 20)}, nightsByStay{{late(1, 8, 10)}, {late(1, 8, 20)}}},
+		{"twice", statements{imported("A", 1, 8, 20)}, nightsByStay{{late(1, 8, 10)}}},
+		{"extended", statements{imported("A", 1, 12, 20)}, nightsByStay{{late(1, 8, 10), late(8, 12, 20)}}},
+		{"shortened", statements{imported("A", 3, 6, 20)}, nightsByStay{{late(3, 6, 10)}}},
+		{"removed", statements{removed}, nil},
+		{"put back", statements{removed, imported("A", 1, 8, 20)}, nightsByStay{{late(1, 8, 20)}}},
+		{"another organisation", statements{imported("B", 1, 8, 20)}, nightsByStay{{late(1, 8, 10)}, {late(1, 8, 20)}}},
 	} {
 		var got nightsByStay
-		for _, stay := range imports.CountedStays(&core.System{}, append(theImports{imported("A", 1, 8, 10)}, c.later...)) {
+		for _, stay := range imports.CountedStays(&core.System{}, append(statements{imported("A", 1, 8, 10)}, c.later...)) {
 			got = append(got, stay.Late)
 		}
 		expect.Equal(t, got, c.want, c.name)

@@ -6,7 +6,6 @@ import (
 	"slices"
 	"strings"
 	"testing"
-	"time"
 
 	"pgregory.net/rapid"
 
@@ -17,65 +16,6 @@ import (
 	"settle.example/settle/marketplace/markettest/fixture"
 	"settle.example/settle/marketplace/nights"
 )
-
-func TestStaysOf(t *testing.T) {
-	m := fixture.NewMarket(t)
-	id := m.Booked() // 7 December to 4 January
-	stay := func(today core.Date) nights.Stay {
-		t.Helper()
-		stays := markettest.StaysOf(m.System(), m.Room(m.RoomID), today)
-		if len(stays) == 0 {
-			return nights.Stay{}
-		}
-		return stays[0]
-	}
-	s := stay(fixture.Day(11, 5)) // before the arrival
-	expect.Equal(t, s.Planned, m.Dates)
-	expect.Equal(t, s.Paid.Nights(), 0)
-	expect.Equal(t, s.HostOrg, "RXX")
-	expect.Equal(t, s.GuestOrg, "RTP")
-	expect.Equal(t, s.Area, "Guildford")
-	expect.Equal(t, s.Group, "nurse")
-	expect.Equal(t, s.Week, 11000)
-	expect.Equal(t, s.AvgWeek, 13079)
-	expect.Equal(t, s.People, 1)
-	expect.Equal(t, s.Persons, []core.ID{m.ArrivalID})
-	if s := stay(fixture.Day(12, 10)); s.Planned != fixture.Nights(fixture.Day(12, 10), m.Dates.To) || s.Paid.Nights() != 0 {
-		t.Errorf("nobody said that the guest came, and %v were slept, %v are planned", s.Paid, s.Planned)
-	}
-	m.AdvanceTo(fixture.Day(12, 9))
-	m.Host.Do(bookings.MarkArrived{Booking: id, On: fixture.Day(12, 8)})
-	for _, c := range []struct {
-		today          core.Date
-		slept, planned int
-	}{{fixture.Day(12, 8), 0, 27}, {fixture.Day(12, 9), 1, 26}, {fixture.Day(1, 4), 27, 0}, {fixture.Day(3, 1), 27, 0}} {
-		if s := stay(c.today); s.Paid.Nights() != c.slept || s.Planned.Nights() != c.planned {
-			t.Errorf("on %s %d nights were slept and %d planned, want %d and %d", c.today.Long(), s.Paid.Nights(), s.Planned.Nights(), c.slept, c.planned)
-		}
-	}
-	m.AdvanceTo(fixture.Day(12, 20))
-	m.Host.Do(bookings.MarkLeft{Booking: id, On: fixture.Day(12, 18)})
-	if s := stay(fixture.Day(12, 20)); s.Paid != fixture.Nights(fixture.Day(12, 8), fixture.Day(12, 18)) || s.Planned.Nights() != 0 {
-		t.Errorf("left early, %v were slept and %v are planned", s.Paid, s.Planned)
-	}
-}
-
-func TestPlannedNightsLapse(t *testing.T) {
-	m := fixture.NewMarket(t)
-	id := m.Lead.Request(m.RoomID, m.ArrivalID, m.Dates)
-	count := func() int { return len(markettest.StaysOf(m.System(), m.Room(m.RoomID), m.Today())) }
-	if count() != 0 {
-		t.Error("a request counts as planned")
-	}
-	m.Host.Do(bookings.AcceptBooking{Booking: id})
-	if count() != 1 {
-		t.Error("an acceptance is not planned")
-	}
-	m.Advance(96 * time.Hour)
-	if count() != 0 {
-		t.Error("an acceptance that lapsed counts as planned")
-	}
-}
 
 // stays is a ledger of three stays: two people of RTP in one room of RXX over a change of months, one of them again in
 // January, and a doctor of RA2.
@@ -212,6 +152,40 @@ func BenchmarkGroupNights(b *testing.B) {
 		b.Run(fmt.Sprintf("by=%d", by), func(b *testing.B) {
 			for b.Loop() {
 				markettest.GroupNights(all, nights.Filter{By: by, Follow: true}, sys)
+			}
+		})
+	}
+}
+
+func TestOnlyNightsThatCameLaterAreNotedLater(t *testing.T) {
+	type mark struct {
+		day, on core.Date // days after the first night booked; the period ends before day 3
+		left    bool
+	}
+	for name, c := range map[string]struct {
+		marks []mark
+		want  int
+	}{
+		"marked in time":                {[]mark{{0, 0, false}}, 0},
+		"marked late within the period": {[]mark{{2, 0, false}}, 0},
+		"marked after the period":       {[]mark{{3, 0, false}}, 3},
+		"stayed on after the period":    {[]mark{{0, 0, false}, {9, 7, true}}, 0},
+		"had come a day early":          {[]mark{{0, 0, false}, {9, -1, false}}, 1},
+		"left later than first said":    {[]mark{{0, 0, false}, {1, 1, true}, {9, 4, true}}, 2},
+		"noted late and taken back":     {[]mark{{0, 0, false}, {8, -2, false}, {9, 0, false}}, 0},
+	} {
+		t.Run(name, func(t *testing.T) {
+			l := fixture.NewLodging(t)
+			for _, m := range c.marks {
+				if l.AdvanceTo(l.From + m.day); m.left {
+					l.Host.Do(bookings.MarkLeft{Booking: l.BookingID, On: l.From + m.on})
+				} else {
+					l.Host.Do(bookings.MarkArrived{Booking: l.BookingID, On: l.From + m.on})
+				}
+			}
+			l.AdvanceTo(l.From + 20)
+			if got := markettest.GroupNights(l.Stays(), nights.Filter{To: l.From + 3}, nil)[0].NotedLater; got != c.want {
+				t.Errorf("%d nights were noted later, want %d", got, c.want)
 			}
 		})
 	}

@@ -181,3 +181,28 @@ func TestAnEmailThatCrossesWithACallDoesNotAskForAnother(t *testing.T) {
 	a.Given = append(a.Given, notice.Given{Key: a.Given[0].Key, Outcome: core.NoticeMailed, At: asked})
 	expect.Equal(t, newest(a).Call, "")
 }
+
+func TestUnansweredRequestsAreCountedByWhoHasBeenTold(t *testing.T) {
+	var all []notice.Agreement
+	for i, e := range []edit{noAddress, given(core.NoticeMailed, 0), given(core.NoticePhoned, 0), usesSettle, ofTrust, pickup} {
+		a := request()
+		a.ID = core.ID{byte(i + 1)}
+		all = append(all, edited(a, e))
+	}
+	noAddress(&all[4])
+	notices := notice.Of(all, asked)
+	expect.Equal(t, notice.TallyOf(notices, command.TaskAnswerRequest), notice.Tally{ToPhone: 1, Emailed: 1, Phoned: 1, Waiting: 1, InSettle: 1})
+	expect.Equal(t, notice.Tally{Emailed: 2}.String(), "Unanswered requests: 2 emailed.")
+	expect.Equal(t, notice.CountPeople(notices, (*notice.Notice).NeedsAnswer), 2, "one person and one trust")
+	expect.Equal(t, notice.CountPeople(notices, (*notice.Notice).NeedsCall), 1)
+}
+
+func TestOneCallCoversAllOfABookingsNews(t *testing.T) {
+	sheet := notice.CallSheet(notice.Of([]notice.Agreement{edited(request(), introduced, noAddress)}, asked))
+	expect.Len(t, sheet, 1)
+	expect.Equal(t, sheet[0].Label(), "Confirmation")
+}
+
+func TestATrustsOwnAcceptanceIsNotRecordedAsACall(t *testing.T) {
+	expect.Equal(t, newest(edited(request(), ofTrust)).Answer(true), command.Command(bookings.AcceptBooking{Booking: core.ID{1}}))
+}

@@ -1,6 +1,7 @@
 package notice_test
 
 import (
+	"strings"
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
@@ -69,4 +70,25 @@ func TestABookingsMessagesCauseOneEmailADay(t *testing.T) {
 		}
 		expect.Equal(t, about, c.want, name)
 	}
+}
+
+func TestTheReminderFitsThePlan(t *testing.T) {
+	n := newNode(t)
+	_, a := n.host("Sam")
+	send := func(p notice.Prompt) notice.Email {
+		return n.emailTo(notice.Recipient{Reach: a.Reach, Prompts: []notice.Prompt{p}})
+	}
+	stay := stayFrom(asked + 24*hour)
+	stay.Guests = append(stay.Guests, stay.Guests[0])
+	e := send(notice.Reminder(stay, asked))
+	expect.Contains(t, e.Subject, "your guests are coming tomorrow")
+	expect.Equal(t, strings.Count(e.Body, "Flight lands"), 1)
+
+	drive := &coming.Plan{Help: core.OfferPickup, Guests: []coming.Guest{{Lands: asked + 24*hour, Moved: asked}}}
+	introduced(&a)
+	a.Going = "Guildford"
+	e = send(notice.Reminder(drive, asked).Introducing(&a))
+	expect.Contains(t, e.Body, "if you can still meet them")
+	expect.Contains(t, e.Body, "Ada Obi\nGoing to: Guildford")
+	expect.Equal(t, e.NamesGuest, true)
 }

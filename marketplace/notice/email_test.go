@@ -187,3 +187,34 @@ func TestAnOutingIsOneQuestionWithEveryKey(t *testing.T) {
 	tour[5].Meeting += 86400
 	expect.Contains(t, n.emails(asked, tour)[0].Subject, "2 requests")
 }
+
+func (n node) emailTo(r notice.Recipient) notice.Email {
+	n.t.Helper()
+	emails, err := notice.Emails(n, []notice.Recipient{r}, asked)
+	expect.NoError(n.t, err)
+	expect.Len(n.t, emails, 1)
+	return emails[0]
+}
+
+func TestTheDigestSaysWhatToDoAndByWhen(t *testing.T) {
+	for kind, c := range map[core.TaskKind]struct {
+		count, recorded int // a lead's count is repeated daily, so only the digest is recorded
+		want            string
+	}{
+		command.TaskReconfirm:      {0, 2, `"Loft" still available? Please confirm before 7 June`},
+		command.TaskRenewCheck:     {0, 2, "expires on 7 June"},
+		command.TaskRightToRent:    {0, 2, "Do not email any documents"},
+		notice.TaskConfirmOffer:    {0, 2, "still available to help"},
+		notice.TaskTelephone:       {3, 1, "3 phone calls"},
+		command.TaskConfirmBooking: {3, 1, "3 bookings to confirm"},
+	} {
+		t.Run(string(kind), func(t *testing.T) {
+			n := newNode(t)
+			_, a := n.host("Sam")
+			chore := notice.Chore{Key: core.NoticeKey{Kind: kind}, Title: "Loft", By: asked.Date(), Count: c.count}
+			e := n.emailTo(notice.Recipient{Reach: a.Reach, Chores: []notice.Chore{chore}})
+			expect.Contains(t, e.Body, c.want)
+			expect.Len(t, e.Record(core.NoticeMailed), c.recorded)
+		})
+	}
+}

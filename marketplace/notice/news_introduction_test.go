@@ -1,11 +1,13 @@
 package notice_test
 
 import (
+	"strings"
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/notice"
+	"settle.example/settle/marketplace/payment"
 )
 
 // introduced confirms an agreement, and lets the node email who the guest is.
@@ -119,4 +121,37 @@ func TestAnEarlierCallIsNotDescribedWithLaterPlans(t *testing.T) {
 	lift := edited(request(), pickup, then(core.NoticePhoned))
 	lift.Stage, lift.Replaced = notice.Cancelled, true
 	expect.Equal(t, notice.Of([]notice.Agreement{lift}, asked)[0].Summary(), "Request: Airport pickup.")
+}
+
+func TestABuddyIsToldWhenButOnlyTheLeadReadsWho(t *testing.T) {
+	n := newNode(t)
+	_, a := n.host("Bo")
+	a = edited(a, help(core.OfferBuddy), stage(notice.Confirmed))
+	a.Guest, a.Arrives = "Adaeze Nwosu", core.NewDate(2027, 7, 9)
+	body := n.emails(asked, []notice.Agreement{a})[0].Body
+	expect.Contains(t, body, "Starts: 9 July 2027")
+	expect.Lacks(t, body, "Adaeze")
+	a.Introduction = notice.Introduction{Version: "1", Guests: []notice.Guest{{Name: a.Guest, Flight: "ZQ417"}}}
+	expect.Equal(t, newest(a).ToPassOn(), "Tell them: “It is confirmed. Colleague’s name: Adaeze Nwosu. Your colleague’s arrival date is 9 July 2027.”")
+}
+
+func TestAMentorIsNotToldAboutAGuest(t *testing.T) {
+	a := edited(request(), help(core.OfferMentor), stage(notice.Confirmed))
+	a.Introduction = notice.Introduction{Version: "help", Guests: []notice.Guest{{Name: "Anju Kurian", Phone: "07700 900321"}}}
+	a.Node.Active = false
+	words := newest(a).ToPassOn()
+	expect.Contains(t, words, "Colleague’s phone: 07700 900321. Your colleague will expect you to get in touch")
+	expect.Lacks(t, strings.ToLower(words), "guest")
+}
+
+func TestALeadWhoCannotReadTheGuestStillGetsTheWordsThatSheRecords(t *testing.T) {
+	a := edited(request(), stage(notice.Confirmed), noAddress)
+	a.Introduction = notice.Introduction{Unreadable: true}
+	n := newest(a)
+	expect.Len(t, a.Told(asked), 1)
+	script := n.Script(asked)
+	for _, words := range []string{n.ToPassOn(), script.Opening + payment.InSentences(script.Rows...)} {
+		expect.Contains(t, words, "confirmed")
+		expect.Contains(t, words, "cannot read the guest’s details")
+	}
 }

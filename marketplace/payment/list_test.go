@@ -14,7 +14,7 @@ import (
 	"settle.example/settle/marketplace/payment"
 )
 
-var january, february, theMarch = core.NewDate(2027, 1, 1), core.NewDate(2027, 2, 1), core.NewDate(2027, 3, 1)
+var january, february, march2027 = core.NewDate(2027, 1, 1), core.NewDate(2027, 2, 1), core.NewDate(2027, 3, 1)
 
 // office is a trust's books, and the latest file of each month that its finance team has.
 type office struct {
@@ -25,19 +25,19 @@ type office struct {
 
 func newOffice(t *testing.T, terms core.PaymentTerms) *office {
 	o := &office{view: markettest.NewWorld(t).Founder.View(), files: map[core.Date]payment.List{}}
-	o.Orgs, o.Today, o.Facts.Org = []string{"RA2"}, theMarch+40, "RA2"
+	o.Orgs, o.Today, o.Facts.Org = []string{"RA2"}, march2027+40, "RA2"
 	o.Facts.Entries = []*core.Entry{{Fact: &core.PaymentDefaultSet{From: january - 100, Terms: terms}}}
 	return o
 }
 
 // stay adds or replaces the nth stay.
-func (o *office) stay(n int, theNights core.Range, week core.Pence, earlier ...core.EarlierRent) {
+func (o *office) stay(n int, paid core.Range, week core.Pence, earlier ...core.EarlierRent) {
 	if n == len(o.Stays) {
 		o.Stays, o.Bookings = append(o.Stays, nights.Stay{}), append(o.Bookings, payment.Booking{})
 	}
 	id := core.ID{1, byte(n), byte(n >> 8)}
-	o.Stays[n] = nights.Stay{Booking: id, Paid: theNights, Week: week, Earlier: earlier}
-	o.Bookings[n].BookingRow = bookings.BookingRow{Booking: id, GuestOrg: "RA2", State: core.StateCompleted, Dates: theNights}
+	o.Stays[n] = nights.Stay{Booking: id, Paid: paid, Week: week, Earlier: earlier}
+	o.Bookings[n].BookingRow = bookings.BookingRow{Booking: id, GuestOrg: "RA2", State: core.StateCompleted, Dates: paid}
 }
 
 // knowing is the view of a computer that has some exports.
@@ -69,19 +69,19 @@ func (o *office) save(list payment.List, month core.Date, known []*core.Entry) p
 
 func (o *office) export(month core.Date) payment.List { return o.save(o.List(month), month, o.Exports) }
 
-func theNights(from core.Date, n int) core.Range {
+func nightsFrom(from core.Date, n int) core.Range {
 	return core.Range{From: from, To: from + core.Date(n)}
 }
 
 func TestAChangeIsAdjustedOnce(t *testing.T) {
 	o := newOffice(t, trustPays(0))
-	o.stay(0, theNights(january+4, 14), 7700)
+	o.stay(0, nightsFrom(january+4, 14), 7700)
 	expect.Equal(t, o.export(january).Total(), 15400)
 	o.export(january)
 	expect.Len(t, o.Exports, 1, "a copy records nothing")
 	expect.Len(t, changes(&o.Books), 0)
 
-	o.stay(0, theNights(january+4, 9), 7700)
+	o.stay(0, nightsFrom(january+4, 9), 7700)
 	o.List(february)
 	expect.Contains(t, changes(&o.Books)[0].Detail, "£55.00 less", "looking changes nothing")
 	want := []core.RentRow{{Booking: o.Stays[0].Booking, From: january + 13, Nights: -5, Week: 7700, Owed: -5500, Adjusts: true, Exported: o.Today}}
@@ -89,26 +89,26 @@ func TestAChangeIsAdjustedOnce(t *testing.T) {
 	expect.Len(t, changes(&o.Books), 0)
 	expect.Equal(t, o.export(february).Rows, want)
 	expect.Equal(t, o.export(january).Total(), 15400)
-	expect.Len(t, o.export(theMarch).Rows, 0)
+	expect.Len(t, o.export(march2027).Rows, 0)
 }
 
 func TestOnlyExportedNightsCanChange(t *testing.T) {
 	o := newOffice(t, trustPays(0))
 	o.Today = february + 9
-	o.stay(0, theNights(january+20, 20), 7000)
+	o.stay(0, nightsFrom(january+20, 20), 7000)
 	expect.Equal(t, o.export(february).Total(), 9000, "January was never exported")
-	o.export(theMarch)
+	o.export(march2027)
 	expect.Len(t, o.Exports, 1, "a future month records nothing")
 
-	o.Today = theMarch + 1
-	o.stay(0, theNights(january+19, 31), 7000)
+	o.Today = march2027 + 1
+	o.stay(0, nightsFrom(january+19, 31), 7000)
 	expect.Len(t, changes(&o.Books), 0)
-	expect.Equal(t, []bool{o.List(february).Rows[1].Adjusts, o.List(theMarch).Rows[0].Adjusts}, []bool{false, true})
+	expect.Equal(t, []bool{o.List(february).Rows[1].Adjusts, o.List(march2027).Rows[0].Adjusts}, []bool{false, true})
 }
 
 func TestTwoComputersExportOneMonth(t *testing.T) {
 	o := newOffice(t, trustPays(0))
-	o.stay(0, theNights(january, 14), 7700)
+	o.stay(0, nightsFrom(january, 14), 7700)
 	first := o.List(january)
 	o.save(first, january, nil)
 	o.save(first, january, nil)
@@ -116,7 +116,7 @@ func TestTwoComputersExportOneMonth(t *testing.T) {
 	expect.Len(t, o.List(february).Rows, 0)
 
 	o.Exports = nil
-	o.stay(0, theNights(january, 9), 7700)
+	o.stay(0, nightsFrom(january, 9), 7700)
 	second := o.List(january)
 	o.save(first, january, nil)
 	o.save(second, january, nil)
@@ -128,7 +128,7 @@ func TestTwoComputersExportOneMonth(t *testing.T) {
 func TestALongListCountsOnlyWhenWhole(t *testing.T) {
 	o := newOffice(t, trustPays(0))
 	for n := range core.MaxRentRows + 1 {
-		o.stay(n, theNights(january, 7), 7000)
+		o.stay(n, nightsFrom(january, 7), 7000)
 	}
 	o.export(january)
 	expect.Len(t, o.Exports, 2)
@@ -139,9 +139,9 @@ func TestALongListCountsOnlyWhenWhole(t *testing.T) {
 
 func TestAMergedTrustAdjustsOnlyWhatWasExported(t *testing.T) {
 	o := newOffice(t, trustPays(0))
-	o.stay(0, theNights(january, 7), 7000)
+	o.stay(0, nightsFrom(january, 7), 7000)
 	o.export(january)
-	o.stay(1, theNights(january, 7), 7000)
+	o.stay(1, nightsFrom(january, 7), 7000)
 	o.Orgs, o.Bookings[1].GuestOrg = []string{"RA2", "RXX"}, "RXX"
 	expect.Len(t, o.List(february).Rows, 0)
 }
@@ -153,11 +153,11 @@ func TestAllListsAddUpToWhatIsOwed(t *testing.T) {
 		number := func(most int) int { return rapid.IntRange(0, most).Draw(r, "number") }
 		for range 1 + number(12) {
 			rent := core.EarlierRent{Until: january + core.Date(number(90)), Week: 9999}
-			o.stay(number(len(o.Stays)), theNights(january+core.Date(number(40)), number(45)), core.Pence(8500+number(2)), rent)
-			month := []core.Date{january, february, theMarch}[number(2)]
+			o.stay(number(len(o.Stays)), nightsFrom(january+core.Date(number(40)), number(45)), core.Pence(8500+number(2)), rent)
+			month := []core.Date{january, february, march2027}[number(2)]
 			unaware, known := o.List(month), o.Exports
 			if number(1) == 0 {
-				o.export([]core.Date{january, february, theMarch}[number(2)])
+				o.export([]core.Date{january, february, march2027}[number(2)])
 			}
 			o.save(unaware, month, known)
 		}
@@ -166,7 +166,7 @@ func TestAllListsAddUpToWhatIsOwed(t *testing.T) {
 				o.export(month)
 			}
 		}
-		o.export(theMarch)
+		o.export(march2027)
 		var balance core.Pence
 		for _, list := range o.files {
 			balance += list.Total()

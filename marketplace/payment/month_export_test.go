@@ -13,7 +13,7 @@ import (
 
 func TestBookedNightsAreExportedApartFromWhatIsOwed(t *testing.T) {
 	l := &ledger{terms: trustPays(0)}
-	l.book(core.StateArrived, theNights(today-4, 7))
+	l.book(core.StateArrived, nightsFrom(readingDay-4, 7))
 	month := readMonth(t, l, february)
 	for column, want := range map[string][]string{
 		"Type": {"Rent", "Booked"}, "Owed": {"40.00", "0.00"}, "Booked": {"0.00", "30.00"}, "Booked nights": {"0", "3"},
@@ -23,14 +23,14 @@ func TestBookedNightsAreExportedApartFromWhatIsOwed(t *testing.T) {
 	byHost := exportedCells(t, month, false, "Calculation")
 	expect.Len(t, byHost, 1)
 	expect.Contains(t, byHost[0], ". Booked: ")
-	expect.Equal(t, month.Writer("doc", false, "", today.Time()) == nil, true, "an unknown format")
+	expect.Equal(t, month.Writer("doc", false, "", readingDay.Time()) == nil, true, "an unknown format")
 }
 
 func TestALongerStayIsOnlyPaidForOnce(t *testing.T) {
 	o := newOffice(t, trustPays(0))
-	o.stay(0, theNights(january, 7), 7000)
+	o.stay(0, nightsFrom(january, 7), 7000)
 	o.export(january)
-	o.stay(0, theNights(january, 9), 7000)
+	o.stay(0, nightsFrom(january, 9), 7000)
 	expect.Contains(t, changes(&o.Books)[0].Detail, "owes £20.00 more")
 	month := payment.Month{List: o.List(january)}
 	expect.Contains(t, month.ListNotes()[0], "This list replaces the one from 10 April 2027")
@@ -39,15 +39,15 @@ func TestALongerStayIsOnlyPaidForOnce(t *testing.T) {
 	o.Paid = []*core.Entry{{Fact: &core.RentPaid{List: o.Exports[0].Ref, On: o.Today}}}
 	month.List = o.List(january)
 	expect.Equal(t, month.Balances().Total(), payment.Sums{Owed: 9000, Paid: 7000, ToPay: 2000})
-	o.stay(0, theNights(january, 5), 7000)
+	o.stay(0, nightsFrom(january, 5), 7000)
 	month.List = o.List(january)
 	expect.Equal(t, month.Balances().Total(), payment.Sums{Owed: 5000, Paid: 7000, ToRecover: 2000})
 }
 
 func TestAMonthWithoutEveryPayerIsNeverPaid(t *testing.T) {
 	o := newOffice(t, trustPays(0))
-	o.stay(0, theNights(january, 7), 7000)
-	o.stay(1, theNights(january-101, 105), 7000) // it began before the trust's default
+	o.stay(0, nightsFrom(january, 7), 7000)
+	o.stay(1, nightsFrom(january-101, 105), 7000) // it began before the trust's default
 	o.export(january)
 	o.Paid = []*core.Entry{{Fact: &core.RentPaid{List: o.Exports[0].Ref, On: o.Today}}}
 	o.Payees = []*core.Entry{{Fact: &core.PayeePaid{List: o.Exports[0].Ref, Rows: []uint{1}}}} // there is no such row
@@ -59,8 +59,8 @@ func TestAMonthWithoutEveryPayerIsNeverPaid(t *testing.T) {
 
 func TestAFinancialYearEndsWithMarch(t *testing.T) {
 	o := newOffice(t, trustPays(0))
-	o.stay(0, theNights(theMarch-1, 35), 7000)
-	o.export(theMarch)
+	o.stay(0, nightsFrom(march2027-1, 35), 7000)
+	o.export(march2027)
 	o.Paid = []*core.Entry{{Fact: &core.RentPaid{List: o.Exports[0].Ref, On: o.Today}}}
 	months, _ := o.Review()
 	expect.Equal(t, months.YearTotals(), []string{
@@ -77,7 +77,7 @@ func TestNothingIsOwedWithoutAConfirmedBooking(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			o := newOffice(t, trustPays(0))
-			o.stay(0, theNights(january, 7), 7000)
+			o.stay(0, nightsFrom(january, 7), 7000)
 			change(o)
 			expect.Len(t, o.List(january).Rows, 0)
 		})
@@ -99,8 +99,8 @@ func (h hall) BookingDetail(ctx context.Context, id core.ID) (bookings.BookingDe
 
 func TestATrustIsPaidOnceForAllItsRooms(t *testing.T) {
 	l := &ledger{terms: trustPays(0)}
-	l.book(core.StateCompleted, theNights(february, 7))
-	l.book(core.StateCompleted, theNights(february, 7))
+	l.book(core.StateCompleted, nightsFrom(february, 7))
+	l.book(core.StateCompleted, nightsFrom(february, 7))
 	hosts := readMonth(t, hall{l}, february).Hosts
 	expect.Len(t, hosts, 1)
 	expect.Equal(t, hosts[0].Name, "Royal Surrey")
@@ -111,10 +111,10 @@ func TestATrustIsPaidOnceForAllItsRooms(t *testing.T) {
 
 func TestAnEarlierStartCanAdjustAMonthByAPenny(t *testing.T) {
 	o := newOffice(t, trustPays(0))
-	o.stay(0, theNights(february, 1), 10000)
+	o.stay(0, nightsFrom(february, 1), 10000)
 	expect.Equal(t, o.export(february).Total(), 1429)
-	o.stay(0, theNights(february-1, 2), 10000) // 2 nights cost £28.57, of which January's is £14.29
-	expect.Equal(t, o.export(theMarch).Total(), -1)
+	o.stay(0, nightsFrom(february-1, 2), 10000) // 2 nights cost £28.57, of which January's is £14.29
+	expect.Equal(t, o.export(march2027).Total(), -1)
 }
 
 // parting is a hall from which Ada leaves early.
@@ -134,13 +134,13 @@ func TestFinanceGetsEachSharersPart(t *testing.T) {
 		leaves       core.Date
 		guests, want string
 	}{
-		"both stay":           {theMarch, "Ada and Bea", "100.00 | Ada £50.00; Bea £50.00"},
+		"both stay":           {march2027, "Ada and Bea", "100.00 | Ada £50.00; Bea £50.00"},
 		"one leaves":          {february + 4, "Ada and Bea", "100.00 | Ada £20.00; Bea £80.00"},
 		"one left last month": {february - 2, "Bea", "100.00 | Bea £100.00"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			l := &ledger{terms: core.PaymentTerms{Payer: core.PayerGuest, ViaTrust: true}}
-			l.book(core.StateCompleted, theNights(february-7, 17))
+			l.book(core.StateCompleted, nightsFrom(february-7, 17))
 			month := readMonth(t, parting{hall{l}, c.leaves}, february)
 			got := exportedCells(t, month, true, "Guest", "To collect from guests", "Each sharer’s part")
 			expect.Equal(t, got, []string{c.guests + " | " + c.want})
@@ -151,7 +151,7 @@ func TestFinanceGetsEachSharersPart(t *testing.T) {
 
 func TestARowThatIsOutOfDateIsNotDividedByGuesswork(t *testing.T) {
 	l := &ledger{terms: trustPays(0)}
-	l.book(core.StateCompleted, theNights(february, 7))
+	l.book(core.StateCompleted, nightsFrom(february, 7))
 	month := readMonth(t, hall{l}, february)
 	month.List.Rows = []core.RentRow{
 		{Booking: core.ID{1}, From: february, Nights: 7, Week: 8000, Owed: 8000},
@@ -164,7 +164,7 @@ func TestARowThatIsOutOfDateIsNotDividedByGuesswork(t *testing.T) {
 
 func TestASharedNightCountsOnceForItsHost(t *testing.T) {
 	l := &ledger{terms: trustPays(0)}
-	l.book(core.StateCompleted, theNights(february, 7))
+	l.book(core.StateCompleted, nightsFrom(february, 7))
 	month := readMonth(t, hall{l}, february)
 	month.List.Rows = []core.RentRow{
 		{Booking: core.ID{1}, From: february, Nights: 5, Week: 3500, Owed: 2500},

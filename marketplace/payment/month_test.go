@@ -18,8 +18,8 @@ import (
 	"settle.example/settle/marketplace/rooms"
 )
 
-// today is the day on which these tests look at a month.
-var today = february + 14
+// readingDay is the day on which these tests look at a month.
+var readingDay = february + 14
 
 // ledger is a store whose bookings each have their own room, guest and host.
 type ledger struct {
@@ -48,7 +48,7 @@ func (l *ledger) Bookings(_ context.Context, f bookings.BookingFilter) ([]bookin
 }
 
 func (l *ledger) Stays(_ context.Context, f nights.Filter) (all []nights.Stay, _ error) {
-	past := core.Range{From: f.WithMonth, To: min(today, core.DateOf(f.WithMonth.Time().AddDate(0, 1, 0)))}
+	past := core.Range{From: f.WithMonth, To: min(readingDay, core.DateOf(f.WithMonth.Time().AddDate(0, 1, 0)))}
 	for _, b := range l.bookings {
 		s := nights.Stay{Booking: b.Booking, GuestOrg: b.GuestOrg, Week: b.Week, Began: b.Dates.From}
 		if b.State.In(core.StateArrived, core.StateCompleted) {
@@ -95,7 +95,7 @@ func booksOf(t *testing.T, from monthRows) *payment.Books {
 	facts, factsErr := from.PaymentFacts(t.Context(), "RA2")
 	all, err := from.Bookings(t.Context(), bookings.BookingFilter{States: []core.BookingState{core.StateConfirmed, core.StateArrived, core.StateCompleted}})
 	expect.NoError(t, errors.Join(factsErr, err))
-	books := &payment.Books{Facts: facts, Orgs: []string{"RA2"}, Today: today, Rooms: map[core.ID]*core.Room{}}
+	books := &payment.Books{Facts: facts, Orgs: []string{"RA2"}, Today: readingDay, Rooms: map[core.ID]*core.Room{}}
 	for _, row := range slices.DeleteFunc(all, func(b bookings.BookingRow) bool { return b.GuestOrg != "RA2" }) {
 		b, bookingErr := from.BookingDetail(t.Context(), row.Booking)
 		room, err := from.RoomDetail(t.Context(), row.Room)
@@ -103,7 +103,7 @@ func booksOf(t *testing.T, from monthRows) *payment.Books {
 		books.Bookings = append(books.Bookings, payment.Booking{BookingRow: row, Everyone: b.Fold.Facts.People, Left: b.Fold.GuestsLeft})
 		books.Rooms[row.Booking] = &room.Room
 		if row.State != core.StateConfirmed {
-			slept := core.Range{From: row.Dates.From, To: min(row.Dates.To, today)}
+			slept := core.Range{From: row.Dates.From, To: min(row.Dates.To, readingDay)}
 			books.Stays = append(books.Stays, nights.Stay{Booking: row.Booking, Week: row.Week, Paid: slept})
 		}
 	}
@@ -118,7 +118,7 @@ func readMonth(t *testing.T, from monthRows, day core.Date) *payment.Month {
 func readMonthIn(t *testing.T, books *payment.Books, from monthRows, day core.Date) *payment.Month {
 	t.Helper()
 	source := withBooks{from, stubs{from}, books, markettest.NewWorld(t).Founder.View()}
-	month, err := payment.ReadMonth(t.Context(), source, "RA2", day, today)
+	month, err := payment.ReadMonth(t.Context(), source, "RA2", day, readingDay)
 	expect.NoError(t, err)
 	return month
 }
@@ -127,7 +127,7 @@ func readMonthIn(t *testing.T, books *payment.Books, from monthRows, day core.Da
 func exportedCells(t *testing.T, month *payment.Month, byStay bool, columns ...string) (lines []string) {
 	t.Helper()
 	var file strings.Builder
-	expect.NoError(t, month.Writer("csv", byStay, "Trial", today.Time())(&file))
+	expect.NoError(t, month.Writer("csv", byStay, "Trial", readingDay.Time())(&file))
 	rows, err := csv.NewReader(strings.NewReader(strings.TrimPrefix(file.String(), "\ufeff"))).ReadAll()
 	expect.NoError(t, err)
 	for _, row := range rows[1:] {
@@ -144,7 +144,7 @@ func exportedCells(t *testing.T, month *payment.Month, byStay bool, columns ...s
 
 func TestWhatATrustOwesForFebruary(t *testing.T) {
 	type amounts = payment.Charge
-	over, begun := theNights(february-7, 14), theNights(february+9, 28) // at £10 a night
+	over, begun := nightsFrom(february-7, 14), nightsFrom(february+9, 28) // at £10 a night
 	for name, c := range map[string]struct {
 		terms                 core.PaymentTerms
 		state                 core.BookingState
@@ -157,7 +157,7 @@ func TestWhatATrustOwesForFebruary(t *testing.T) {
 		"the guest pays the host":    {core.PaymentTerms{Payer: core.PayerGuest}, core.StateCompleted, over, amounts{}, 0, 0},
 		"a guest who is still there": {trustPays(0), core.StateArrived, begun, amounts{Nights: 5, Owed: 5000, Booked: 14000}, 0, 0},
 		"an arrival nobody recorded": {trustPays(0), core.StateConfirmed, begun, amounts{Booked: 19000}, 1, 0},
-		"a guest who is due later":   {trustPays(0), core.StateConfirmed, theNights(today+5, 28), amounts{Booked: 9000}, 0, 0},
+		"a guest who is due later":   {trustPays(0), core.StateConfirmed, nightsFrom(readingDay+5, 28), amounts{Booked: 9000}, 0, 0},
 		"accepted but not confirmed": {core.PaymentTerms{}, core.StateAccepted, begun, amounts{}, 0, 0},
 		"cancelled":                  {trustPays(0), core.StateCancelled, begun, amounts{}, 0, 0},
 		"nobody has said who pays":   {core.PaymentTerms{}, core.StateCompleted, over, amounts{}, 0, 1},
@@ -172,7 +172,7 @@ func TestWhatATrustOwesForFebruary(t *testing.T) {
 			l := &ledger{terms: c.terms}
 			l.book(c.state, c.dates)
 			l.book(core.StateCompleted, over).GuestOrg = "RXX"
-			month := readMonth(t, l, today)
+			month := readMonth(t, l, readingDay)
 			expect.Equal(t, month.Charge, c.want)
 			expect.Equal(t, month.List.Total(), c.want.Owed, "the exported list")
 			expect.Len(t, month.Unchecked(), c.unchecked)
@@ -183,22 +183,22 @@ func TestWhatATrustOwesForFebruary(t *testing.T) {
 }
 
 func TestOnlyThoseWhoSetTheTermsSeeWhatIsOwed(t *testing.T) {
-	_, err := payment.ReadMonth(t.Context(), withBooks{monthRows: &ledger{outsider: true}}, "RA2", today, today)
+	_, err := payment.ReadMonth(t.Context(), withBooks{monthRows: &ledger{outsider: true}}, "RA2", readingDay, readingDay)
 	expect.Equal(t, core.CodeOf(err), core.NotAllowed)
 }
 
 func TestHostsWithTheSameNameArePaidSeparately(t *testing.T) {
 	l := &ledger{terms: trustPays(0)}
-	l.book(core.StateCompleted, theNights(february, 7))
-	l.book(core.StateCompleted, theNights(february, 3))
-	month := readMonth(t, l, today)
+	l.book(core.StateCompleted, nightsFrom(february, 7))
+	l.book(core.StateCompleted, nightsFrom(february, 3))
+	month := readMonth(t, l, readingDay)
 	expect.Len(t, month.Hosts, 2)
 	expect.Equal(t, exportedCells(t, month, false, "Host", "Owed"), []string{"Sam Reed | 70.00", "Sam Reed | 30.00"})
 }
 
 func TestAStaysRentIsRoundedOnceAcrossMonths(t *testing.T) {
 	l := &ledger{terms: trustPays(0)}
-	l.book(core.StateCompleted, theNights(february-1, 2)).Week = 10000 // £14.29 a night, but £28.57 for 2
+	l.book(core.StateCompleted, nightsFrom(february-1, 2)).Week = 10000 // £14.29 a night, but £28.57 for 2
 	columns := []string{"Nights", "Weekly rent", "Rounding", "Owed"}
 	expect.Equal(t, exportedCells(t, readMonth(t, l, january), true, columns...), []string{"1 | 100.00 | 0.00 | 14.29"})
 	expect.Equal(t, exportedCells(t, readMonth(t, l, february), true, columns...), []string{"1 | 100.00 | -0.01 | 14.28"})
@@ -206,17 +206,17 @@ func TestAStaysRentIsRoundedOnceAcrossMonths(t *testing.T) {
 
 func TestTypedNamesAreNotFormulasInTheExport(t *testing.T) {
 	l := &ledger{terms: trustPays(0)}
-	b := l.book(core.StateCompleted, theNights(february, 7))
+	b := l.book(core.StateCompleted, nightsFrom(february, 7))
 	b.Guest, b.RoomTitle = "=1+1", "@SUM(A1)"
-	expect.Equal(t, exportedCells(t, readMonth(t, l, today), true, "Guest", "Room"), []string{"'=1+1 | '@SUM(A1)"})
+	expect.Equal(t, exportedCells(t, readMonth(t, l, readingDay), true, "Guest", "Room"), []string{"'=1+1 | '@SUM(A1)"})
 }
 
 func TestAShortenedStayIsAnAdjustmentInTheNextExport(t *testing.T) {
 	l, o := &ledger{terms: trustPays(0)}, newOffice(t, trustPays(0))
-	o.stay(0, theNights(january+4, 14), 7700)
+	o.stay(0, nightsFrom(january+4, 14), 7700)
 	o.export(january)
-	o.stay(0, theNights(january+4, 9), 7700)
-	l.book(core.StateCompleted, theNights(january+4, 9)).Week = 7700
+	o.stay(0, nightsFrom(january+4, 9), 7700)
+	l.book(core.StateCompleted, nightsFrom(january+4, 9)).Week = 7700
 
 	month := readMonthIn(t, &o.Books, l, february)
 	expect.Equal(t, month.Owed, 0)

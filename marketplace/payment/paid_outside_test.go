@@ -20,7 +20,7 @@ func TestOnlyTheHostWhoWasPaidOutsideIsLeftOut(t *testing.T) {
 }
 
 func TestAStayThatWasEnteredLateMayAlreadyBePaid(t *testing.T) {
-	for name, dates := range map[string]core.Range{"ended": theNights(january+4, 10), "current": theNights(january+4, 40)} {
+	for name, dates := range map[string]core.Range{"ended": nightsFrom(january+4, 10), "current": nightsFrom(january+4, 40)} {
 		t.Run(name, func(t *testing.T) {
 			x := newTrust(t)
 			x.AdvanceTo(february + 2)
@@ -38,7 +38,7 @@ func TestAStayThatWasEnteredLateMayAlreadyBePaid(t *testing.T) {
 func TestAStayThatIsEnteredAfterItsMonthWasPaidOutsideCanBeMarkedToo(t *testing.T) {
 	x := newTrust(t).owingForJanuary().after(payOutside)
 	x.hosts["Vic"] = x.Join("Vic", "RA2", core.RoleHost)
-	x.lead.Do(bookings.BookCurrentStay{Room: x.hosts["Vic"].Room(), Arrivals: []core.ID{x.lead.Arrival()}, Nights: theNights(january+4, 10)})
+	x.lead.Do(bookings.BookCurrentStay{Room: x.hosts["Vic"].Room(), Arrivals: []core.ID{x.lead.Arrival()}, Nights: nightsFrom(january+4, 10)})
 	expect.Equal(t, x.month(january).MayBePaidOutside(), true)
 	x.lead.Do(x.month(january).HostPaidOutside(x.payee("Vic")))
 	expect.Equal(t, x.month(january).Progress().State, payment.Paid)

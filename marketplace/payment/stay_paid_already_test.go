@@ -14,8 +14,8 @@ func TestWhatALowerRentLeavesOverpaid(t *testing.T) {
 	direct, viaTrust := core.PaymentTerms{Payer: core.PayerGuest}, core.PaymentTerms{Payer: core.PayerGuest, ViaTrust: true}
 	sent := func(pence core.Pence) payment.Amounts {
 		return payment.Amounts{
-			{Nights: theNights(first, 18), Pence: pence, State: payment.Sent},
-			{Nights: theNights(first+18, 2), Pence: 20_00, State: payment.NotSent},
+			{Nights: nightsFrom(first, 18), Pence: pence, State: payment.Sent},
+			{Nights: nightsFrom(first+18, 2), Pence: 20_00, State: payment.NotSent},
 		}
 	}
 	for name, c := range map[string]struct {
@@ -39,11 +39,32 @@ func TestWhatALowerRentLeavesOverpaid(t *testing.T) {
 			facts := statements(t, &core.PaymentDefaultSet{From: first - 90, Terms: c.terms})
 			if c.shared {
 				b.Fold.Facts.People = []core.ID{b.Arrival, {8}}
-				facts.ImportedNights = map[core.ID][]core.Range{{8}: {theNights(first-30, 30)}}
+				facts.ImportedNights = map[core.ID][]core.Range{{8}: {nightsFrom(first-30, 30)}}
 			}
 			return payment.StayOf(facts, b, nil)
 		}
 		expect.Equal(t, stayAt(70_00).Overpaid(stayAt(56_00), c.rent, first+20), c.want, name)
 		expect.Equal(t, stayAt(70_00).Overpaid(stayAt(84_00), c.rent, first+20), payment.Overpayment{}, name)
+	}
+}
+
+func TestAHostIsWarnedWhenPastNightsChangePayer(t *testing.T) {
+	for name, c := range map[string]struct {
+		terms core.PaymentTerms
+		want  string
+	}{
+		"the last 3 nights":  {trustPays(7), "The trust may already have paid you £30.00 for 3 nights from 12 January 2027."},
+		"finance still pays": {core.PaymentTerms{Payer: core.PayerGuest, ViaTrust: true}, ""},
+	} {
+		x := newTrust(t).owingForJanuary()
+		warning := x.books().PaidAlready(&core.Entry{Fact: &core.PaymentSet{Booking: x.sam, Terms: c.terms}})
+		expect.Contains(t, warning, "The trust may already have paid the host £", name)
+		x.lead.Do(payment.Set{Booking: x.sam, Terms: c.terms})
+		stay, err := payment.ReadStay(t.Context(), x, &bookings.BookingDetail{BookingRow: x.row(x.sam), Fold: *x.Booking(x.sam)})
+		expect.NoError(t, err)
+		expect.Contains(t, stay.PaidAlreadyForHost(), c.want, name)
+		expect.Equal(t, stay.PaidAlreadyForHost() == "", c.want == "", name)
+		expect.Equal(t, stay.ChangedSince(x.entries(core.PaymentDefaultSet{}.Kind())[0].Clock), true, name)
+		expect.Equal(t, stay.ChangedSince(stay.LastChange().Clock), false, name)
 	}
 }

@@ -38,3 +38,16 @@ func TestAChangeStartsFromOneThatWaitsForTheCalendar(t *testing.T) {
 	proposal := stayOnTerms(stay, trustPays(0)).After(&stay.Fold, &core.BookingChange{Facts: until(42)}, first, payment.ToHost)
 	expect.Equal(t, proposal.Total.String(), "New total: £420 for 42 nights (was £350)")
 }
+
+func TestAProposalInBriefSaysWhoPays(t *testing.T) {
+	b := &bookings.BookingDetail{BookingRow: booking(1, core.StateConfirmed, first, 28)}
+	b.Fold = core.Booking{Dates: b.Dates, Week: b.Week}
+	change := &core.BookingChange{Facts: core.ChangeProposed{Dates: nightsFrom(first, 35), Week: b.Week}}
+	var got []string
+	for _, row := range stayOnTerms(b, trustPays(28)).After(&b.Fold, change, first, payment.ToHost).InBrief() {
+		got = append(got, row.Label+": "+row.Value)
+	}
+	expect.Equal(t, got, []string{
+		"New leaving date: Thursday 18 February 2027", "New total: £350", "Extra rent: £70",
+	})
+}

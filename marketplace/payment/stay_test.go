@@ -2,6 +2,7 @@ package payment_test
 
 import (
 	"context"
+	"errors"
 	"testing"
 
 	"pgregory.net/rapid"
@@ -119,16 +120,84 @@ func TestImportedNightsUseUpPaidNights(t *testing.T) {
 		imported core.Range
 		want     core.PaymentTerms
 	}{
-		"some":                     {theNights(first-10, 10), trustPays(18)},
-		"all":                      {theNights(first-30, 30), core.PaymentTerms{Payer: core.PayerGuest}},
-		"before the first default": {theNights(first-90, 7), trustPays(21)},
-		"after this stay":          {theNights(first+40, 7), trustPays(28)},
+		"some":                     {nightsFrom(first-10, 10), trustPays(18)},
+		"all":                      {nightsFrom(first-30, 30), core.PaymentTerms{Payer: core.PayerGuest}},
+		"before the first default": {nightsFrom(first-90, 7), trustPays(21)},
+		"after this stay":          {nightsFrom(first+40, 7), trustPays(28)},
 	} {
 		t.Run(name, func(t *testing.T) {
 			b := &bookings.BookingDetail{BookingRow: booking(1, core.StateConfirmed, first, 28)}
 			facts := statements(t, &core.PaymentDefaultSet{From: first - 30, Terms: trustPays(28)})
-			facts.ImportedNights = map[core.ID][]core.Range{b.Arrival: {c.imported}, {77}: {theNights(first-5, 5)}}
+			facts.ImportedNights = map[core.ID][]core.Range{b.Arrival: {c.imported}, {77}: {nightsFrom(first-5, 5)}}
 			expect.Equal(t, payment.StayOf(facts, b, nil).Terms, c.want)
+		})
+	}
+}
+
+// stubs completes a source that lists all of each guest's bookings.
+type stubs struct{ rows }
+
+// rows is the queries that a test's source answers itself.
+type rows interface {
+	PaymentFacts(ctx context.Context, org string) (bookings.PaymentFacts, error)
+	Bookings(context.Context, bookings.BookingFilter) ([]bookings.BookingRow, error)
+	BookingDetail(context.Context, core.ID) (bookings.BookingDetail, error)
+}
+
+func (s stubs) WhoPays(ctx context.Context, booking core.ID) (payment.Stay, error) {
+	b, bookingErr := s.BookingDetail(ctx, booking)
+	facts, factsErr := s.PaymentFacts(ctx, b.GuestOrg)
+	others, err := s.Bookings(ctx, bookings.BookingFilter{Arrival: b.Arrival})
+	return payment.StayOf(facts, &b, others), errors.Join(bookingErr, factsErr, err)
+}
+
+// answering is a store that knows who pays better than a list of bookings does.
+type answering struct {
+	source
+	known payment.Stay
+}
+
+func (a answering) WhoPays(context.Context, core.ID) (payment.Stay, error) { return a.known, nil }
+
+func TestTheStoreCountsNightsThatTheReaderCannotList(t *testing.T) {
+	usual := &core.PaymentDefaultSet{From: first - 30, Terms: trustPays(28)}
+	for name, change := range map[string]func(*bookings.BookingDetail){
+		"for a host":  func(b *bookings.BookingDetail) { b.Side = core.SideHost },
+		"for sharers": func(b *bookings.BookingDetail) { b.Fold.Facts.People = []core.ID{{9}, {8}} },
+	} {
+		t.Run(name, func(t *testing.T) {
+			b := &bookings.BookingDetail{BookingRow: booking(1, core.StateConfirmed, first, 28)}
+			change(b)
+			known := payment.StayOf(statements(t, usual), b, []bookings.BookingRow{booking(2, core.StateCompleted, first-10, 10)})
+			stay, err := payment.ReadStay(t.Context(), answering{source{facts: []core.Fact{usual}}, known}, b)
+			expect.NoError(t, err)
+			expect.Equal(t, stay.Terms.Nights, 18)
+		})
+	}
+}
+
+func statements(t *testing.T, facts ...core.Fact) bookings.PaymentFacts {
+	t.Helper()
+	all, err := source{facts: facts}.PaymentFacts(t.Context(), "RA2")
+	expect.NoError(t, err)
+	all.OrgName = "The trust"
+	return all
+}
+
+func TestAHostIsOnlyToldOfARealChangeOfPayer(t *testing.T) {
+	guest, b := core.PaymentTerms{Payer: core.PayerGuest}, booking(1, core.StateConfirmed, first, 7)
+	for name, c := range map[string]struct {
+		was, now core.PaymentTerms
+		changed  bool
+	}{
+		"the first payer":    {core.PaymentTerms{}, guest, false},
+		"another payer":      {trustPays(0), guest, true},
+		"only when they pay": {guest, core.PaymentTerms{Payer: core.PayerGuest, When: core.WeeklyInAdvance}, false},
+	} {
+		t.Run(name, func(t *testing.T) {
+			facts := statements(t, &core.PaymentSet{Booking: b.Booking, Terms: c.was}, &core.PaymentSet{Booking: b.Booking, Terms: c.now})
+			facts.Entries[1].Clock = core.Clock(first.Time().UnixMilli()) << 16
+			expect.Equal(t, !payment.StayOf(facts, &bookings.BookingDetail{BookingRow: b}, nil).PayerChanged().IsZero(), c.changed)
 		})
 	}
 }

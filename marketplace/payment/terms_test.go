@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
+	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/markettest"
@@ -59,10 +60,48 @@ func TestChangingWhoPays(t *testing.T) {
 
 func TestAListIsRefusedIfAnotherWasJustExported(t *testing.T) {
 	w, o := markettest.NewWorld(t), newOffice(t, trustPays(0))
-	o.stay(0, theNights(january, 7), 7000)
+	o.stay(0, nightsFrom(january, 7), 7000)
 	_, err := w.Join("Ruth Vale", "RXX", core.RoleLead).Try(o.List(january))
 	expect.Equal(t, core.CodeOf(err), core.NotAllowed)
 	w.Founder.Do(o.List(january))
 	_, err = w.Founder.Try(o.List(february))
 	expect.Equal(t, core.CodeOf(err), core.Changed)
+}
+
+func TestOneGuestsPayerCanBeSetUntilARoomIsRequested(t *testing.T) {
+	x := newTrust(t)
+	guest := x.lead.Arrival()
+	expect.Len(t, x.lead.Do(payment.Set{Arrival: guest, Terms: trustPays(0)}).Refs, 0, "the default")
+	expect.Len(t, x.lead.Do(payment.Set{Arrival: guest, Terms: guestPays}).Refs, 1)
+	x.lead.Request(x.Founder.Room(), guest, x.Stay(35, 28))
+	_, err := x.lead.Try(payment.Set{Arrival: guest, Terms: trustPays(0)})
+	expect.Equal(t, core.CodeOf(err), core.Refused)
+}
+
+func TestSavingAFormUnchangedKeepsCarriedTerms(t *testing.T) {
+	carried := &core.TermsCarried{Booking: core.ID{1}, Arrival: core.ID{9}, First: core.ID{2}, Terms: trustPays(21)}
+	own := &core.PaymentSet{Booking: core.ID{1}, Terms: guestPays}
+	for name, c := range map[string]struct {
+		facts []core.Fact
+		saved core.PaymentTerms
+		keeps bool
+	}{
+		"unchanged":             {[]core.Fact{carried}, core.PaymentTerms{}, true},
+		"new terms":             {[]core.Fact{carried}, guestPays, false},
+		"unchanged, of its own": {[]core.Fact{own, carried}, trustPays(21), true},
+		"back to the default":   {[]core.Fact{own, carried}, core.PaymentTerms{}, false},
+		"nothing was carried":   {[]core.Fact{own}, guestPays, false},
+	} {
+		stay := payment.StayOf(statements(t, c.facts...), &bookings.BookingDetail{BookingRow: booking(1, core.StateConfirmed, first, 28)}, nil)
+		expect.Equal(t, stay.Change(c.saved, 0).DepositOnly, c.keeps, name)
+	}
+}
+
+func TestADefaultNeedsARealDateAndIsSavedOnce(t *testing.T) {
+	lead, set := markettest.NewWorld(t).Founder, payment.SetDefault{Org: "RA2", Terms: trustPays(28)}
+	lead.Do(set)
+	expect.Len(t, lead.Do(set).Refs, 0)
+	set.From = core.MaxDate + 1
+	_, err := lead.Try(set)
+	expect.Equal(t, core.CodeOf(err), core.Invalid)
 }

@@ -13,7 +13,7 @@ import (
 // withLateGuest adds Vic's guest, who is booked from 20 January and lands on the 25th. Nobody records the arrival.
 func withLateGuest(t *testing.T) (*trust, core.ID) {
 	x := newTrust(t)
-	id := x.book("Vic", theNights(january+19, 28), january+24)
+	id := x.book("Vic", nightsFrom(january+19, 28), january+24)
 	return x.owingForJanuary(), id
 }
 
@@ -31,7 +31,7 @@ func TestAnOverdueStayWouldOweFromItsLandingUntilToday(t *testing.T) {
 			x, id := withLateGuest(t)
 			expect.Equal(t, x.after(c.steps...).month(c.month).Additions, []payment.Addition{{
 				Lodging: payment.Lodging{Booking: id, Guest: "Bea Lodger", Host: "Vic"},
-				Dates:   theNights(january+19, 28), FirstNight: january + 24, Owed: c.owed, Earlier: c.earlier,
+				Dates:   nightsFrom(january+19, 28), FirstNight: january + 24, Owed: c.owed, Earlier: c.earlier,
 			}})
 		})
 	}
@@ -43,7 +43,7 @@ func TestTheEstimateAddsOverdueStaysToPastMonths(t *testing.T) {
 	expect.Equal(t, x.month(january).Estimate, want)
 	expect.Contains(t, x.month(january).UncheckedMonths(), "for January 2027, because")
 
-	x.after(export).AdvanceTo(theMarch)
+	x.after(export).AdvanceTo(march2027)
 	want.Months = payment.Months{{First: january, NotSent: 7000}, {First: february, NotSent: 16000}}
 	want.Hosts, want.Next = 1, february
 	expect.Equal(t, x.month(january).Estimate, want)
@@ -62,7 +62,7 @@ func TestExportingAsPlannedRecordsTheArrivalWithTheList(t *testing.T) {
 	expect.Equal(t, x.month(january).Progress().Sent, 37000)
 	ongoing := slices.DeleteFunc(x.month(january).Ongoing(), func(s payment.Ongoing) bool { return s.HasLeft })
 	expect.Len(t, ongoing, 1)
-	expect.Equal(t, ongoing[0].Nights, theNights(january+24, 7))
+	expect.Equal(t, ongoing[0].Nights, nightsFrom(january+24, 7))
 	expect.Equal(t, ongoing[0].Owed, 7000)
 }
 

@@ -12,10 +12,10 @@ import (
 )
 
 func ledger(internal bool) report.Ledger {
-	month := func(m time.Month, theNights, people int) nights.Row {
+	month := func(m time.Month, given, people int) nights.Row {
 		return nights.Row{
-			Month: core.NewDate(2026, m, 1), Nights: theNights, People: people, Rooms: people, Stays: people, Rent: core.Pence(theNights) * 1500,
-			Average: core.Pence(theNights) * 1868, Saving: core.Pence(theNights) * 368, Planned: 10, PlannedPeople: 9,
+			Month: core.NewDate(2026, m, 1), Nights: given, People: people, Rooms: people, Stays: people, Rent: core.Pence(given) * 1500,
+			Average: core.Pence(given) * 1868, Saving: core.Pence(given) * 368, Planned: 10, PlannedPeople: 9,
 		}
 	}
 	return report.Ledger{

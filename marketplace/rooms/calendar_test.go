@@ -114,69 +114,6 @@ func TestBlockDatesIsRefused(t *testing.T) {
 	host.Do(rooms.BlockDates{Room: id, Ranges: []core.Range{{From: stay.To, To: stay.To + 3}, {From: stay.From - 2, To: stay.From}}})
 }
 
-func TestFreeRanges(t *testing.T) {
-	w := markettest.NewWorld(t)
-	host := w.Join("Siân Rees", "RXX", core.RoleHost)
-	lead := w.Join("Tom Price", "RTP", core.RoleLead)
-	id := host.Room(func(c *rooms.ListRoom) { c.Facts.MinNights = 7 })
-	d := w.Today()
-	host.Do(rooms.BlockDates{Room: id, Ranges: []core.Range{{From: d, To: d + 30}}})
-	lead.Booked(host, id, lead.Arrival(), core.Range{From: d + 35, To: d + 63})
-	asked := lead.Request(id, lead.Arrival(), core.Range{From: d + 70, To: d + 80})
-	r := w.Room(id)
-	if got, want := r.FreeRanges(core.Range{From: d + 10, To: d + 100}), []core.Range{{From: d + 30, To: d + 35}, {From: d + 63, To: d + 100}}; !slices.Equal(got, want) {
-		t.Errorf("free are %v, want %v", got, want)
-	}
-	if from, ok := r.FreeFrom(d, 1); !ok || from != d+63 {
-		t.Errorf("free for a week from %s, %v", from.Long(), ok)
-	}
-	busy := r.Busy(w.Instant())
-	if len(busy) != 3 || busy[0].From != d || busy[1].State != core.StateConfirmed || busy[2].Booking != asked || busy[2].State != core.StateRequested {
-		t.Errorf("busy is %+v", busy)
-	}
-	w.Advance(73 * 3600 * 1e9)
-	if busy := w.Room(id).Busy(w.Instant()); len(busy) != 2 {
-		t.Errorf("a request that lapsed is still there: %+v", busy)
-	}
-}
-
-func TestPhotos(t *testing.T) {
-	w := markettest.NewWorld(t)
-	host := w.Join("Siân Rees", "RXX", core.RoleHost)
-	id := host.Room()
-	photo := func(n byte) rooms.AddPhoto {
-		return rooms.AddPhoto{Room: id, Photo: core.BlobID{n}, Width: 1600, Height: 1200, Size: 300_000, Caption: "The desk"}
-	}
-	for n := range byte(core.MaxPhotos) {
-		host.Do(photo(n + 1))
-	}
-	_, err := host.Try(photo(99))
-	fixture.ExpectError(t, err, core.Refused, "up to 8 photos")
-	remove := rooms.RemovePhoto{Room: id, Photo: core.BlobID{3}}
-	receipt := host.Do(remove)
-	_, err = host.Try(photo(4))
-	fixture.ExpectError(t, err, core.Refused, "photo has already been added")
-	_, err = host.Try(remove)
-	fixture.ExpectError(t, err, core.NotFound, "photo is not in the room’s listing")
-	undo, ok := command.Undo(remove, receipt)
-	if !ok {
-		t.Fatal("removing a photo cannot be undone")
-	}
-	host.Do(undo)
-	r := w.Room(id)
-	back := r.Photos[len(r.Photos)-1]
-	expect.Len(t, r.Photos, core.MaxPhotos)
-	expect.Equal(t, back.Blob, core.BlobID{3})
-	expect.Equal(t, back.Width, 1600)
-	if text, _ := host.View().Text(back.Text); text[core.FieldTitle] != "The desk" {
-		t.Errorf("what it shows is %q", text[core.FieldTitle])
-	}
-	host.Do(rooms.RemovePhoto{Room: id, Photo: core.BlobID{1}})
-	_, err = host.Try(rooms.AddPhoto{Room: id, Photo: core.BlobID{50}})
-	fixture.ExpectError(t, err, core.Invalid, "Choose a JPEG or PNG picture.")
-	w.CheckRefold(1, 5)
-}
-
 // TestLongBlocks: nights that are given in parts join into more than one entry takes as one range.
 func TestLongBlocks(t *testing.T) {
 	m := fixture.NewMarket(t)

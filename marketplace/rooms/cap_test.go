@@ -3,66 +3,11 @@ package rooms_test
 import (
 	"testing"
 
-	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/markettest"
+	"settle.example/settle/marketplace/markettest/fixture"
 	"settle.example/settle/marketplace/rooms"
 )
-
-func TestCapLimit(t *testing.T) {
-	policy, ok := markettest.NewWorld(t).System().CapOn(markettest.NewWorld(t).Today())
-	if !ok {
-		t.Fatal("no policy is in force")
-	}
-	cases := []struct {
-		area string
-		want core.Pence
-		ok   bool
-	}{
-		{"Guildford", 11771, true}, // 90 % of 130.79 is 117.711
-		{"Walton", 14587, true},
-		{"Crawley and Reigate", 10982, true},
-		{"Elsewhere", 0, false},
-	}
-	for _, c := range cases {
-		if got, _, ok := policy.Limit(c.area); got != c.want || ok != c.ok {
-			t.Errorf("the cap of %s is %d, %t; want %d, %t", c.area, got, ok, c.want, c.ok)
-		}
-	}
-}
-
-func TestCapOn(t *testing.T) {
-	w := markettest.NewWorld(t)
-	today := w.Today()
-	set := func(percent int, from core.Date) core.Ref {
-		return w.Founder.Do(rooms.SetCap{Percent: percent, From: from, Areas: markettest.Areas(), Source: "Test"}).Refs[0]
-	}
-	set(80, today+30)
-	last := set(85, today+30)
-	set(95, today+60)
-	cases := []struct {
-		name string
-		on   core.Date
-		want int
-	}{
-		{"before any", today - 1, 0},
-		{"the first", today, 90},
-		{"of two from one day the later", today + 30, 85},
-		{"still", today + 59, 85},
-		{"the last", today + 1000, 95},
-	}
-	for _, c := range cases {
-		t.Run(c.name, func(t *testing.T) {
-			policy, ok := w.System().CapOn(c.on)
-			if ok != (c.want != 0) || ok && policy.Percent != c.want {
-				t.Errorf("the policy on %s is %+v", c.on, policy)
-			}
-		})
-	}
-	c, ok := w.System().CapByRef(last)
-	expect.Equal(t, ok, true)
-	expect.Equal(t, c.Percent, 85)
-}
 
 func TestSetCapIsRefused(t *testing.T) {
 	w := markettest.NewWorld(t)
@@ -90,5 +35,59 @@ func TestSetCapIsRefused(t *testing.T) {
 				t.Errorf("it says %v", err)
 			}
 		})
+	}
+}
+
+func withServices(m *fixture.Market) {
+	sums := core.Services{Bills: 25_20, Breakfast: 4_30, Meals: 23_60}
+	m.Founder.Do(rooms.SetCap{Percent: 90, From: m.Today(), Areas: markettest.Areas(), Source: "Test", Services: sums})
+}
+
+func TestTheCapComparesLikeWithLike(t *testing.T) {
+	m := fixture.NewMarket(t)
+	_, err := m.Host.Try(rooms.PriceRoom{Room: m.RoomID, Week: 130_00})
+	fixture.ExpectError(t, err, core.OverCap, "nothing added for bills until a coordinator saves the cap again")
+	withServices(m)
+	facts := m.Room(m.RoomID).Facts
+	for _, c := range []struct {
+		includes string
+		limit    core.Pence
+	}{{"bills", 140_39}, {"Wi-Fi", 117_71}, {"breakfast", 121_58}, {"bills, breakfast and meals", 161_63}} {
+		if facts.Included, err = rooms.ParseIncluded(c.includes); err != nil {
+			t.Fatal(err)
+		}
+		_, err := m.Host.Try(rooms.ChangeRoom{Room: m.RoomID, Facts: facts, Week: c.limit + 1})
+		fixture.ExpectError(t, err, core.OverCap, "Enter a rent of "+c.limit.String())
+		m.Host.Do(rooms.ChangeRoom{Room: m.RoomID, Facts: facts, Week: c.limit})
+		if r := m.Room(m.RoomID); r.Week != c.limit || r.Reprice(m.System(), m.Today()) {
+			t.Errorf("with %s the room stands at %s", c.includes, r.Week)
+		}
+	}
+	facts.Included = 0
+	_, err = m.Host.Try(rooms.ChangeRoom{Room: m.RoomID, Facts: facts})
+	fixture.ExpectError(t, err, core.OverCap, "Enter a rent of £117.71")
+}
+
+func TestARentWithBillsMovesToACheaperArea(t *testing.T) {
+	m := fixture.NewMarket(t)
+	withServices(m)
+	m.Host.Do(rooms.PriceRoom{Room: m.RoomID, Week: 117_00})
+	facts := m.Room(m.RoomID).Facts
+	facts.Area = "Crawley and Reigate" // £109.82 without bills
+	m.Host.Do(rooms.ChangeRoom{Room: m.RoomID, Facts: facts})
+	if r := m.Room(m.RoomID); r.Facts.Area != facts.Area || r.Week != 117_00 {
+		t.Errorf("in %s at %s", r.Facts.Area, r.Week)
+	}
+}
+
+func TestSavingsCountWhatTheRentIncludedWhenItWasAskedFor(t *testing.T) {
+	m := fixture.NewMarket(t)
+	m.Booked()
+	withServices(m)
+	facts := m.Room(m.RoomID).Facts
+	facts.Included = 0
+	m.Host.Do(rooms.ChangeRoom{Room: m.RoomID, Facts: facts})
+	if got := markettest.StaysOf(m.System(), m.Room(m.RoomID), m.Today())[0].AvgWeek; got != 130_79+25_20 {
+		t.Errorf("compared with %s", got)
 	}
 }

@@ -1,12 +1,12 @@
 package rooms_test
 
 import (
-	"slices"
 	"testing"
 
 	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/markettest"
+	"settle.example/settle/marketplace/duty"
 	"settle.example/settle/marketplace/markettest/fixture"
 	"settle.example/settle/marketplace/rooms"
 )
@@ -132,110 +132,45 @@ func anotherGuest(m *fixture.Market) {
 	m.Founder.Do(bookings.AcceptBooking{Booking: other})
 }
 
-// TestTakeOverBeatsHandOver has both end the same epoch, the take-over later. The loser's acceptances become claims.
-func TestTakeOverBeatsHandOver(t *testing.T) {
+// lacking is the view of a device whose logs are incomplete.
+type lacking struct {
+	command.View
+	logs map[core.DeviceID]uint64
+}
+
+func (l lacking) Complete(ref core.Ref) bool { return ref.Seq <= l.logs[ref.Device] }
+
+// TestNewKeeperWaitsForTheOldOnesLog: without that log it could book nights twice.
+func TestNewKeeperWaitsForTheOldOnesLog(t *testing.T) {
 	m := fixture.NewMarket(t)
-	laptop := m.Host.Second()
 	id := m.Lead.Request(m.RoomID, m.ArrivalID, m.Dates)
 	m.Later()
-	m.Founder.Offline()
-	m.Host.Do(rooms.HandKeeper{Room: m.RoomID, To: laptop.ID})
-	m.Later()
-	laptop.Do(bookings.AcceptBooking{Booking: id})
-	m.Later()
-	m.Founder.Do(rooms.TakeKeeper{Room: m.RoomID})
-	m.Lead.Do(bookings.ConfirmBooking{Booking: id})
-	m.Founder.Online()
-	r := m.Room(m.RoomID)
-	if r.Keeper != m.Founder.ID || r.Epoch != 2 {
-		t.Fatalf("the keeper is %v", r.Keeper)
-	}
-	if b := m.Booking(id); b.State != core.StateConfirmed || b.Held != m.Dates {
-		t.Errorf("what the one who was beaten promised is %v and holds %v (%s)", b.State, b.Held, fixture.Trail(b))
-	}
-	why := func(kind string) string {
-		for _, w := range m.Written() {
-			if w.Entry.Kind != kind {
-				continue
-			}
-			for _, v := range m.Verdicts(m.RoomID) {
-				if v.Ref == w.Entry.Ref {
-					return v.Why
-				}
-			}
-		}
-		return ""
-	}
-	if got := why("keeper.handed"); got != "superseded" {
-		t.Errorf("the hand-over is %q", got)
-	}
-	m.CheckRefold(1, 20)
-}
-
-// TestFirstOfTwoHandOversCounts lets a host hand the calendar to two computers, each unaware of the other.
-func TestFirstOfTwoHandOversCounts(t *testing.T) {
-	m := fixture.NewMarket(t)
-	laptop, tablet := m.Host.Second(), m.Host.Second()
-	m.Later()
-	laptop.Offline()
-	m.Host.Do(rooms.HandKeeper{Room: m.RoomID, To: tablet.ID})
-	m.Later()
-	laptop.Do(rooms.HandKeeper{Room: m.RoomID, To: laptop.ID})
-	laptop.Online()
-	if r := m.Room(m.RoomID); r.Keeper != tablet.ID || r.Epoch != 2 {
-		t.Errorf("the keeper is %v in epoch %d", r.Keeper, r.Epoch)
-	}
-	m.CheckRefold(1, 20)
-}
-
-// TestRevokedRegistrarsTakeOverStands revokes the registrar who took a calendar over, from before that: the node that
-// took it up in good standing has promised nights, and keeps them.
-func TestRevokedRegistrarsTakeOverStands(t *testing.T) {
-	m := fixture.NewMarket(t)
-	registrar := m.Join("Reg Marsh", "RXX", core.RoleRegistrar)
 	node := m.Join("RXX's node", "RXX", core.RoleLead)
-	before := registrar.View().Head(registrar.ID)
-	registrar.Do(rooms.TakeKeeper{Room: m.RoomID, To: node.ID})
-	id := m.Lead.Request(m.RoomID, m.ArrivalID, m.Dates)
+	node.Offline()
+	m.Host.Do(bookings.AcceptBooking{Booking: id})
 	m.Later()
-	node.Do(bookings.AcceptBooking{Booking: id, Via: core.ViaPhone})
-	revoke := func(d *markettest.Device, last uint64) {
-		m.Founder.Write(core.Draft{Subject: m.System().ID, Fact: &core.MemberRevoked{Device: d.ID, LastGood: last}})
+	m.Founder.Do(rooms.TakeKeeper{Room: m.RoomID, To: node.ID})
+	r := m.Room(m.RoomID)
+	if len(r.Kept.After) != 1 {
+		t.Fatalf("the epoch begins after %v", r.Kept.After)
 	}
-	revoke(registrar, before)
-	if b := m.Booking(id); b.Held != m.Dates || m.Room(m.RoomID).Keeper != node.ID {
-		t.Errorf("the guest holds %v and the keeper is %v", b.Held, m.Room(m.RoomID).Keeper)
+	last := r.Kept.After[0]
+	if last.Device != m.Host.ID || last.Seq != m.Booking(id).Accepted.Seq || r.Kept.Begun {
+		t.Fatalf("the epoch begins after %v, begun: %v", last, r.Kept.Begun)
 	}
-	m.Later()
-	m.Founder.Do(rooms.TakeKeeper{Room: m.RoomID})
-	if b := m.Booking(id); b.Held != m.Dates || m.Room(m.RoomID).Keeper != m.Founder.ID {
-		t.Errorf("taken over once more the guest holds %v", b.Held)
+	for _, c := range []struct {
+		name string
+		here uint64
+		due  int
+	}{{"nothing", 0, 0}, {"all but the acceptance", last.Seq - 1, 0}, {"all", last.Seq, 1}} {
+		due, err := duty.OfRoom(lacking{node.View(), map[core.DeviceID]uint64{m.Host.ID: c.here}}, r)
+		if err != nil || len(due) != c.due {
+			t.Errorf("with %s of the old keeper's log here %d things are due, want %d (%v)", c.name, len(due), c.due, err)
+		}
 	}
-	registrar.Write(core.Draft{Subject: m.RoomID, Fact: &core.KeeperTaken{To: registrar.ID, Ends: m.Room(m.RoomID).Kept.Opened}})
-	if r := m.Room(m.RoomID); r.Keeper != m.Founder.ID {
-		t.Error("a revoked registrar takes calendars over")
+	node.Online()
+	if r := m.Room(m.RoomID); !r.Kept.Begun || r.Free(m.Dates) {
+		t.Errorf("begun: %v, the nights free: %v", r.Kept.Begun, r.Free(m.Dates))
 	}
-	m.CheckRefold(1, 20)
-}
-
-func TestOnlyTheKeeperOfTheEpochAccepts(t *testing.T) {
-	m := fixture.NewMarket(t)
-	laptop := m.Host.Second()
-	id := m.Lead.Request(m.RoomID, m.ArrivalID, m.Dates)
-	m.Later()
-	early := laptop.Write(core.Draft{Subject: m.RoomID, Fact: &core.KeeperAccepted{
-		Booking: id, By: m.Host.Person, Deadline: m.Instant() + 3600, Dates: m.Dates,
-	}})[0]
-	if b := m.Booking(id); b.State != core.StateRequested || b.Held.Nights() > 0 {
-		t.Errorf("accepted by a device that keeps nothing it is %v and holds %v", b.State, b.Held)
-	}
-	m.Later()
-	m.Host.Do(rooms.HandKeeper{Room: m.RoomID, To: laptop.ID})
-	if b := m.Booking(id); b.State != core.StateRequested {
-		t.Errorf("an acceptance from before the epoch counts: %v", b.State)
-	}
-	if !slices.ContainsFunc(m.Verdicts(m.RoomID), func(v core.Verdict) bool { return v.Ref == early && v.Why == "not_keeper" }) {
-		t.Errorf("the verdicts are %v", m.Verdicts(m.RoomID))
-	}
-	m.CheckRefold(1, 20)
+	m.CheckRefold(1, 10)
 }

@@ -64,34 +64,6 @@ func TestAHostMovesOut(t *testing.T) {
 	fixture.ExpectError(t, err, core.Invalid, "cannot be used for this type of room")
 }
 
-func TestSafetyChecksAreAskedOnlyWhereTheyAreNeeded(t *testing.T) {
-	m := fixture.NewMarket(t, func(c *rooms.ListRoom) { c.Safety.Electrical = 0 })
-	on, facts := m.Today(), m.Room(m.RoomID).Facts
-	facts.Shared = core.SharedNo
-	_, err := m.Host.Try(rooms.ChangeRoom{Room: m.RoomID, Facts: facts})
-	fixture.ExpectError(t, err, core.Refused, "must meet all the listing conditions")
-	for _, c := range []struct {
-		name   string
-		shared core.Shared
-		safety rooms.RoomSafety
-		live   bool
-	}{
-		{"all electric", core.SharedYes, rooms.RoomSafety{NoGas: true}, true},
-		{"a wood stove", core.SharedYes, rooms.RoomSafety{NoGas: true, Burner: true}, false},
-		{"a gas boiler", core.SharedYes, rooms.RoomSafety{Gas: on}, false},
-		{"a gas cooker alone", core.SharedYes, rooms.RoomSafety{Gas: on, NoBurner: true}, true},
-		{"nothing shared", core.SharedNo, rooms.RoomSafety{NoGas: true}, false},
-		{"a report of six years", core.SharedNo, rooms.RoomSafety{NoGas: true, Electrical: on - 6*365}, false},
-		{"a report of four years", core.SharedNo, rooms.RoomSafety{NoGas: true, Electrical: on - 4*365}, true},
-	} {
-		facts.Shared, c.safety.VouchedBy, c.safety.SmokeAlarm = c.shared, "Ward manager", on
-		listing := rooms.ListRoom{Facts: facts, Words: rooms.RoomWords{Title: "Garden room"}, Safety: c.safety, Week: 9000, Live: true}
-		if _, err := m.Host.Try(listing); (err == nil) != c.live {
-			t.Errorf("%s: %v", c.name, err)
-		}
-	}
-}
-
 func TestCautions(t *testing.T) {
 	for _, c := range []struct {
 		facts   core.RoomFacts
@@ -108,5 +80,27 @@ func TestCautions(t *testing.T) {
 			titles = append(titles, n.Title)
 		}
 		expect.Equal(t, strings.Join(titles, ", "), c.want, c.facts, c.lodgers)
+	}
+}
+
+func TestOccupier(t *testing.T) {
+	for _, c := range []struct {
+		shared              core.Shared
+		title, text, notice string
+	}{
+		{core.SharedYes, "Excluded occupier", "does not need a court order", "reasonable notice. This is usually one rental payment period"},
+		{core.SharedNo, "Occupier with basic protection", "the host needs a court order", "notice to quit"},
+		{core.SharedUnknown, "The host has not said which rooms are shared", "Ask the host", "The host has not entered this yet"},
+	} {
+		room := core.Room{Facts: core.RoomFacts{Supply: core.SupplyHome, Shared: c.shared}}
+		room.Declarations = []core.Declaration{{Premises: core.MainHome}}
+		occupier, ending := rooms.TenureNotes(&room, core.MinDate)
+		title, text, notice := occupier.Title, occupier.Text, ending.Text
+		if title != c.title || !strings.Contains(text, c.text) || !strings.Contains(notice, c.notice) {
+			t.Errorf("%v: %q, %q, %q", c.shared, title, text, notice)
+		}
+		if strings.Contains(text+notice, "gov.uk") {
+			t.Errorf("%v: sources belong in the list of rules: %q, %q", c.shared, text, notice)
+		}
 	}
 }

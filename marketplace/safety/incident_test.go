@@ -234,3 +234,10 @@ func TestAnOlderVersionsReasonOpensOneIncident(t *testing.T) {
 	s.duties()
 	expect.Equal(t, s.clearance(s.otto, s.room).Stopped, false)
 }
+
+func TestOpenIncidentsAreListedFirst(t *testing.T) {
+	s := newScheme(t)
+	open := s.report(safety.KindMoney)
+	s.do(s.lea, safety.CloseIncident{Incident: s.report(safety.KindHome), Outcome: "Repaired."})
+	expect.Equal(t, all(s, s.lea, safety.Incidents)[0].ID, open)
+}

@@ -139,3 +139,11 @@ func TestAGuestsNewTrustLearnsOnlyWhoToAvoid(t *testing.T) {
 		})
 	}
 }
+
+func TestALeadIsWarnedOfAComputerThatWouldPassOnNewDetails(t *testing.T) {
+	s := newScheme(t)
+	s.Join("Quiet Lead", "RA2", core.RoleLead)
+	s.report(safety.KindSafety)
+	warning := s.attention(s.lea).Displaced[0].Warning
+	expect.Contains(t, warning, "cannot confirm that the stop has reached Quiet Lead.")
+}

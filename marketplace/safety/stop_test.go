@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
+	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
@@ -180,4 +181,28 @@ func TestALeadIsNeverSentToAStoppedCoordinator(t *testing.T) {
 	s.leadingCoordinator()
 	expect.Equal(t, s.attention(s.lea).Oversight.Ask, "Cal Coordinator")
 	expect.Equal(t, s.attention(s.lea).Oversight.Advice, "")
+}
+
+func TestABedWithoutDatesStartsTonightAfterAStop(t *testing.T) {
+	s := newScheme(t)
+	s.AdvanceTo(s.Today() + 20)
+	s.report(safety.KindSafety)
+	s.do(s.lea, arrivals.Arrange{Arrival: s.ada, Gap: core.GapBed})
+	a, err := s.lea.View().Arrival(s.ada)
+	expect.NoError(t, err)
+	expect.Equal(t, a.Arranged[0].Days.From, s.Today())
+}
+
+func TestTwoStopsOnOnePersonAreListedOnce(t *testing.T) {
+	s := newScheme(t)
+	s.otto.Offline()
+	s.do(s.otto, safety.StopPlacements{Subject: s.hana.Person})
+	s.do(s.lea, safety.StopPlacements{Subject: s.hana.Person})
+	s.otto.Online()
+	s.report(safety.KindMoney)
+	expect.Len(t, all(s, s.cora, safety.Stops), 1)
+	expect.Len(t, s.attention(s.cora).Stops, 1)
+	expect.Equal(t, all(s, s.cora, safety.Guards{}.StoppedRooms).Hosts, []core.ID{s.hana.Person})
+	s.report(safety.KindSafety)
+	expect.Len(t, s.attention(s.cora).Stops, 0, "the open incident is the task")
 }

@@ -73,8 +73,8 @@ func (c computer) Me(context.Context) (command.Me, error)                { retur
 func (c computer) Guardians(context.Context) ([]members.Guardian, error) { return c.guardians, nil }
 func (c computer) GuardianSecrets() [][32]byte                           { return [][32]byte{{1: c.number}} }
 
-func (c computer) Do(_ context.Context, theCommand command.Command) (command.Receipt, error) {
-	letter, n := theCommand.(members.SealLetter), byte(len(c.letters))
+func (c computer) Do(_ context.Context, seal command.Command) (command.Receipt, error) {
+	letter, n := seal.(members.SealLetter), byte(len(c.letters))
 	c.sealedTo = append(c.sealedTo, letter.Keys)
 	c.letters = append(c.letters, letterrows.Letter{
 		ID: core.ID{n}, Clock: core.Clock(markettest.Start.UnixMilli()) << 16, Author: c.actor(), Fields: letter.Fields, FileKey: slices.Repeat([]byte{n}, 16),

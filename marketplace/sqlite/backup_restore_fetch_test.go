@@ -11,22 +11,23 @@ import (
 	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/markettest"
 	"settle.example/settle/marketplace/sqlite"
+	"settle.example/settle/marketplace/sqlite/storetest"
 )
 
 // TestRestoreOfACopiedFolder restores data files that somebody copied while Settle was open, with what lay beside them or
 // without. All that was saved comes back, or the restore says what may be missing.
 func TestRestoreOfACopiedFolder(t *testing.T) {
 	const many = 20
-	c := &clock{now: markettest.Start}
+	c := &storetest.Clock{Time: markettest.Start}
 	live, other := t.TempDir(), t.TempDir()
-	s := foundIn(t, live, c)
-	theArrival(t, s, c, "RA2")
-	do(t, foundIn(t, other, c), pair())
+	s := storetest.FoundIn(t, live, c)
+	storetest.AddArrival(t, s, c, "RA2")
+	storetest.Do(t, storetest.FoundIn(t, other, c), pair())
 	if err := sqlite.Tune(s, "PRAGMA wal_checkpoint(TRUNCATE)"); err != nil {
 		t.Fatal(err)
 	}
 	for range many - 1 {
-		theArrival(t, s, c, "RA2")
+		storetest.AddArrival(t, s, c, "RA2")
 	}
 	copied := func(t *testing.T, names ...string) string {
 		t.Helper()

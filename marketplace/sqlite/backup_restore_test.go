@@ -13,11 +13,12 @@ import (
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/markettest"
 	"settle.example/settle/marketplace/sqlite"
+	"settle.example/settle/marketplace/sqlite/storetest"
 	"settle.example/settle/sync/oplog"
 )
 
 // backedUp is a lived-in store, closed, with a backup and its recovery file kept apart.
-func backedUp(t testing.TB) (dir, backup, recovery string, at *clock) {
+func backedUp(t testing.TB) (dir, backup, recovery string, at *storetest.Clock) {
 	t.Helper()
 	dir, apart := t.TempDir(), t.TempDir()
 	s := lived(t, dir)
@@ -32,16 +33,16 @@ func backedUp(t testing.TB) (dir, backup, recovery string, at *clock) {
 	if err := s.Close(); err != nil {
 		t.Fatal(err)
 	}
-	return dir, backup, recovery, &clock{now: markettest.Start.Add(time.Hour)}
+	return dir, backup, recovery, &storetest.Clock{Time: markettest.Start.Add(time.Hour)}
 }
 
-func restore(t testing.TB, backup, dir, recovery string, c *clock) (*sqlite.Store, sqlite.Restored) {
+func restore(t testing.TB, backup, dir, recovery string, c *storetest.Clock) (*sqlite.Store, sqlite.Restored) {
 	t.Helper()
 	s, done, err := sqlite.Restore(context.Background(), backup, dir, sqlite.Restoring{Recovery: recovery, Options: sqlite.Options{Now: c.Now}})
 	if err != nil {
 		t.Fatalf("restore: %v", err)
 	}
-	t.Cleanup(closing(t, s))
+	t.Cleanup(storetest.Closing(t, s))
 	return s, done
 }
 
@@ -76,18 +77,18 @@ func TestRestore(t *testing.T) {
 			expect.Equal(t, me.Person, person)
 			expect.NotEqual(t, me.Device, old)
 			expect.Equal(t, me.Device, s.Device())
-			do(t, s, pair())
+			storetest.Do(t, s, pair())
 			wantOpens(t, s)
 			// Once more, over what was just restored: the folder's key is by now that of a device which this backup never saw.
 			if err := s.Close(); err != nil {
 				t.Fatal(err)
 			}
-			c.now = c.now.Add(time.Minute)
+			c.Time = c.Time.Add(time.Minute)
 			again, done := restore(t, backup, to, with, c)
 			expect.Equal(t, done.MayWrite, true)
 			expect.NotEqual(t, done.Kept, "")
 			expect.NotEqual(t, again.Device(), s.Device())
-			do(t, again, pair())
+			storetest.Do(t, again, pair())
 			wantOpens(t, again)
 			report, err := again.Verify(context.Background(), nil)
 			expect.NoError(t, err)
@@ -136,7 +137,7 @@ func TestRestoreRefuses(t *testing.T) {
 		t.Fatal(err)
 	}
 	other := t.TempDir()
-	foundIn(t, other, c)
+	storetest.FoundIn(t, other, c)
 	write := func(content []byte) string {
 		path := filepath.Join(t.TempDir(), "backup")
 		if err := os.WriteFile(path, content, 0o600); err != nil {
@@ -165,7 +166,7 @@ func TestRestoreRefuses(t *testing.T) {
 			to := t.TempDir()
 			s, _, err := sqlite.Restore(context.Background(), r.file, to, sqlite.Restoring{Recovery: r.recovery, Options: sqlite.Options{Now: c.Now}})
 			if err == nil {
-				closing(t, s)()
+				storetest.Closing(t, s)()
 				t.Fatal("it was restored")
 			}
 			wantSentence(t, err)
@@ -188,22 +189,22 @@ func TestRaceRestoreWhileOpen(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer s.Close()
-	before := digest(t, s)
+	before := storetest.Digest(t, s)
 	_, _, err = sqlite.Restore(context.Background(), backup, dir, sqlite.Restoring{})
 	wantSentence(t, err)
 	if core.CodeOf(err) != core.Unavailable {
 		t.Errorf("restoring over a store that is open: %v", err)
 	}
-	if digest(t, s) != before {
+	if storetest.Digest(t, s) != before {
 		t.Error("it changed")
 	}
-	do(t, s, pair())
+	storetest.Do(t, s, pair())
 }
 
 func TestRaceBackupWhileOthersWrite(t *testing.T) {
-	s, c := found(t)
+	s, c := storetest.Found(t)
 	for range 20 {
-		do(t, s, pair())
+		storetest.Do(t, s, pair())
 	}
 	stop, stopped := make(chan struct{}), make(chan error, 1)
 	go func() {
@@ -246,12 +247,12 @@ func TestRaceBackupWhileOthersWrite(t *testing.T) {
 
 // length0 is how many entries a system has when it is founded.
 func length0(t testing.TB) uint64 {
-	s, _ := found(t)
+	s, _ := storetest.Found(t)
 	return length(t, s)
 }
 
 func TestRaceBackupIsCancelled(t *testing.T) {
-	s, _ := found(t)
+	s, _ := storetest.Found(t)
 	dir := t.TempDir()
 	ctx, cancel := context.WithCancel(context.Background())
 	cancel()
@@ -274,7 +275,7 @@ func TestRestoreOfAnOlderSettle(t *testing.T) {
 	tamper(t, apart, "DELETE FROM home; DELETE FROM room; DELETE FROM arrival; DELETE FROM offer; UPDATE meta SET rules = 0")
 	s, done := restore(t, filepath.Join(apart, "settle.db"), dir, "", c)
 	expect.Equal(t, done.MayWrite, true)
-	do(t, s, pair())
+	storetest.Do(t, s, pair())
 	if report, err := s.Verify(t.Context(), nil); err != nil || len(report.Problems) > 0 {
 		t.Errorf("verify: %v %v", err, report.Problems)
 	}

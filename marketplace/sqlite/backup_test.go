@@ -12,13 +12,14 @@ import (
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/markettest"
 	"settle.example/settle/marketplace/sqlite"
+	"settle.example/settle/marketplace/sqlite/storetest"
 )
 
 func TestABackupShowsNothingWithoutAKey(t *testing.T) {
 	_, backup, _, c := backedUp(t)
 	file, err := os.ReadFile(backup)
 	expect.NoError(t, err)
-	for _, plain := range []string{"SQLite format", "CREATE TABLE", founding(c.now).Person} {
+	for _, plain := range []string{"SQLite format", "CREATE TABLE", storetest.Founding(c.Time).Person} {
 		expect.Equal(t, bytes.Contains(file, []byte(plain)), false, plain)
 	}
 	to := t.TempDir()
@@ -30,7 +31,7 @@ func TestABackupShowsNothingWithoutAKey(t *testing.T) {
 func TestAnUnencryptedBackupStillRestoresWithoutAKey(t *testing.T) {
 	s, backup := lived(t, t.TempDir()), filepath.Join(t.TempDir(), "old.db")
 	expect.NoError(t, errors.Join(s.BackUpUnencrypted(t.Context(), backup), s.Close()))
-	c := &clock{now: markettest.Start.AddDate(0, 0, 1)}
+	c := &storetest.Clock{Time: markettest.Start.AddDate(0, 0, 1)}
 	restored, done := restore(t, backup, t.TempDir(), "", c)
 	wantReadOnly(t, restored, done)
 	restored, _ = restore(t, backup, t.TempDir(), filepath.Join(s.Dir(), sqlite.RecoveryName), c)
@@ -88,14 +89,14 @@ func TestARestoreRebuildsWrongLists(t *testing.T) {
 
 func TestTwoBackupsCanBeMadeAtOnce(t *testing.T) {
 	s, apart := lived(t, t.TempDir()), t.TempDir()
-	defer closing(t, s)()
+	defer storetest.Closing(t, s)()
 	second := filepath.Join(apart, "second.backup")
 	expect.NoError(t, s.Backup(t.Context(), filepath.Join(apart, "first.backup"), func(done, total int) {
 		if done == total {
 			expect.NoError(t, s.Backup(t.Context(), second, nil))
 		}
 	}))
-	restored, done := restore(t, second, t.TempDir(), filepath.Join(s.Dir(), sqlite.RecoveryName), &clock{now: markettest.Start.AddDate(0, 0, 1)})
+	restored, done := restore(t, second, t.TempDir(), filepath.Join(s.Dir(), sqlite.RecoveryName), &storetest.Clock{Time: markettest.Start.AddDate(0, 0, 1)})
 	expect.Equal(t, done.Damaged, false)
 	wantOpens(t, restored)
 }

@@ -12,6 +12,7 @@ import (
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite"
+	"settle.example/settle/marketplace/sqlite/storetest"
 )
 
 // drafts is a command that writes what a test wants.
@@ -25,10 +26,10 @@ type looking func(v command.View) error
 func (f looking) Decide(v command.View) ([]core.Draft, error) { return nil, f(v) }
 
 func TestReceiptNamesWhatBegan(t *testing.T) {
-	s, _ := found(t)
+	s, _ := storetest.Found(t)
 	var next core.Ref
-	do(t, s, looking(func(v command.View) error { next = v.Next(0); return nil }))
-	r := do(t, s, pair())
+	storetest.Do(t, s, looking(func(v command.View) error { next = v.Next(0); return nil }))
+	r := storetest.Do(t, s, pair())
 	if r.Refs[0] != next || r.Refs[1].Seq != next.Seq+1 {
 		t.Errorf("the entries are at %v and %v, not from %v on", r.Refs[0].Seq, r.Refs[1].Seq, next.Seq)
 	}
@@ -44,8 +45,8 @@ func TestReceiptNamesWhatBegan(t *testing.T) {
 }
 
 func TestRefusalLeavesNothing(t *testing.T) {
-	s, _ := found(t)
-	before, head := digest(t, s), length(t, s)
+	s, _ := storetest.Found(t)
+	before, head := storetest.Digest(t, s), length(t, s)
 	for name, c := range map[string]command.Command{
 		"the command refuses": rooms.AddHome{LodgerLimit: -1, Address: "1 Mill Lane"},
 		"the second of a batch refuses": command.Batch{Commands: []command.Command{
@@ -79,7 +80,7 @@ func TestRefusalLeavesNothing(t *testing.T) {
 			if len(r.Refs) > 0 {
 				t.Errorf("the receipt of a refusal names %v", r.Refs)
 			}
-			if digest(t, s) != before || length(t, s) != head {
+			if storetest.Digest(t, s) != before || length(t, s) != head {
 				t.Error("something was left behind")
 			}
 		})
@@ -110,12 +111,12 @@ func length(t testing.TB, s *sqlite.Store) uint64 {
 }
 
 func TestSealedFieldsOpenHereAndStayOpen(t *testing.T) {
-	dir, c := t.TempDir(), &clock{now: time.Date(2026, 11, 2, 9, 0, 0, 0, time.UTC)}
-	s := foundIn(t, dir, c)
-	home := do(t, s, rooms.AddHome{LodgerLimit: 2, Address: "1 Mill Lane, Guildford"}).Began[0]
+	dir, c := t.TempDir(), &storetest.Clock{Time: time.Date(2026, 11, 2, 9, 0, 0, 0, time.UTC)}
+	s := storetest.FoundIn(t, dir, c)
+	home := storetest.Do(t, s, rooms.AddHome{LodgerLimit: 2, Address: "1 Mill Lane, Guildford"}).Began[0]
 	check := func(s *sqlite.Store) {
 		t.Helper()
-		do(t, s, looking(func(v command.View) error {
+		storetest.Do(t, s, looking(func(v command.View) error {
 			h, err := v.Home(home)
 			if err != nil {
 				return err
@@ -140,15 +141,15 @@ func TestSealedFieldsOpenHereAndStayOpen(t *testing.T) {
 }
 
 func TestClockThatGoesBack(t *testing.T) {
-	s, c := found(t, func(f *sqlite.Founding) { f.Rehearsal = false })
-	first := do(t, s, pair())
-	c.now = c.now.Add(-23 * time.Hour)
-	second := do(t, s, pair())
+	s, c := storetest.Found(t, func(f *sqlite.Founding) { f.Rehearsal = false })
+	first := storetest.Do(t, s, pair())
+	c.Time = c.Time.Add(-23 * time.Hour)
+	second := storetest.Do(t, s, pair())
 	if second.Refs[0].Seq != first.Refs[1].Seq+1 {
 		t.Errorf("the log does not go on")
 	}
 	head := length(t, s)
-	c.now = c.now.Add(-48 * time.Hour)
+	c.Time = c.Time.Add(-48 * time.Hour)
 	_, err := s.Do(context.Background(), pair())
 	wantSentence(t, err)
 	if core.CodeOf(err) != core.Unavailable || !strings.Contains(err.Error(), "30 October 2026") || !strings.Contains(err.Error(), "2 November 2026") {
@@ -160,21 +161,21 @@ func TestClockThatGoesBack(t *testing.T) {
 	if _, err := s.Me(context.Background()); err != nil {
 		t.Errorf("reading fails as well: %v", err)
 	}
-	c.now = c.now.Add(72 * time.Hour)
-	do(t, s, pair())
+	c.Time = c.Time.Add(72 * time.Hour)
+	storetest.Do(t, s, pair())
 }
 
 func TestRehearsalClockIsFree(t *testing.T) {
-	s, c := found(t)
-	do(t, s, pair())
-	c.now = c.now.AddDate(-1, 0, 0)
-	do(t, s, pair())
-	c.now = c.now.AddDate(5, 0, 0)
-	do(t, s, pair())
+	s, c := storetest.Found(t)
+	storetest.Do(t, s, pair())
+	c.Time = c.Time.AddDate(-1, 0, 0)
+	storetest.Do(t, s, pair())
+	c.Time = c.Time.AddDate(5, 0, 0)
+	storetest.Do(t, s, pair())
 }
 
 func TestCancelledBeforeItBegan(t *testing.T) {
-	s, _ := found(t)
+	s, _ := storetest.Found(t)
 	head := length(t, s)
 	ctx, cancel := context.WithCancel(context.Background())
 	cancel()
@@ -187,7 +188,7 @@ func TestCancelledBeforeItBegan(t *testing.T) {
 }
 
 func TestClosedStoreSaysSo(t *testing.T) {
-	s, _ := found(t)
+	s, _ := storetest.Found(t)
 	if err := s.Close(); err != nil {
 		t.Fatal(err)
 	}
@@ -201,9 +202,9 @@ func TestClosedStoreSaysSo(t *testing.T) {
 }
 
 func TestSettings(t *testing.T) {
-	s, _ := found(t)
+	s, _ := storetest.Found(t)
 	ctx := context.Background()
-	before := digest(t, s)
+	before := storetest.Digest(t, s)
 	for _, value := range []string{"dark", "light", ""} {
 		if err := s.SetSetting(ctx, "theme", value); err != nil {
 			t.Fatal(err)
@@ -213,13 +214,13 @@ func TestSettings(t *testing.T) {
 		}
 	}
 	wantSentence(t, s.SetSetting(ctx, "", "x"))
-	if digest(t, s) != before {
+	if storetest.Digest(t, s) != before {
 		t.Error("a preference is in the digest")
 	}
 }
 
 func TestPhotos(t *testing.T) {
-	s, _ := found(t)
+	s, _ := storetest.Found(t)
 	ctx := context.Background()
 	id, err := s.PutPhoto(ctx, []byte("not really a photo"))
 	if err != nil {
@@ -233,8 +234,8 @@ func TestPhotos(t *testing.T) {
 		t.Errorf("it reads back as %q, %v", b, err)
 	}
 	r := lodging(t, s)
-	do(t, s, rooms.AddPhoto{Room: r, Photo: id, Width: 10, Height: 10, Size: 18, Caption: "The desk"})
-	do(t, s, rooms.AddPhoto{Room: r, Photo: core.BlobID{1}, Width: 10, Height: 10, Size: 18})
+	storetest.Do(t, s, rooms.AddPhoto{Room: r, Photo: id, Width: 10, Height: 10, Size: 18, Caption: "The desk"})
+	storetest.Do(t, s, rooms.AddPhoto{Room: r, Photo: core.BlobID{1}, Width: 10, Height: 10, Size: 18})
 	if d, err := s.RoomDetail(ctx, r); err != nil || len(d.Captions) != 2 || d.Captions[0] != "The desk" || d.Captions[1] != "" {
 		t.Errorf("the captions are %q, %v", d.Captions, err)
 	}

@@ -9,6 +9,7 @@ import (
 	"settle.example/settle/assets"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
@@ -19,206 +20,199 @@ import (
 	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite"
+	"settle.example/settle/marketplace/sqlite/storetest"
 	"settle.example/settle/marketplace/volunteers"
 )
 
 // freeHost ends the booking and the match, so that the host can be erased.
-func (p *plan) freeHost() core.ID {
-	p.do(p.lead, volunteers.TakeBackPairing{Pairing: p.lift().Pairing})
-	p.do(p.lead, bookings.CancelBooking{Booking: p.booking})
-	return p.person(p.host)
+func freeHost(p *storetest.Plan) core.ID {
+	p.Do(p.Lead, volunteers.TakeBackPairing{Pairing: p.Lift().Pairing})
+	p.Do(p.Lead, bookings.CancelBooking{Booking: p.Booking})
+	return p.Person(p.Host)
 }
 
-// refuses expects a command to be refused with these words.
-func (p *plan) refuses(s *sqlite.Store, c command.Command, words string) {
-	p.t.Helper()
-	_, err := s.Do(p.t.Context(), c)
-	p.equal(core.CodeOf(err), core.Refused)
-	expect.Contains(p.t, core.Sentence(err), words)
-}
-
-// readable returns all that a computer can read in the private parts that it holds, apart from keys.
-func (p *plan) readable(s *sqlite.Store) string {
+// readableAt returns all that a computer can read in the private parts that it holds, apart from keys.
+func readableAt(p *storetest.Plan, s *sqlite.Store) string {
 	var all strings.Builder
-	parts := kept(p.t, s)
-	expect.NoError(p.t, s.WithView(p.t.Context(), func(v command.View) error {
+	parts := kept(p.T, s)
+	expect.NoError(p.T, s.WithView(p.T.Context(), func(v command.View) error {
 		for at := range parts {
 			ref := core.Ref{Device: core.DeviceID(at.Device), Seq: at.Seq}
-			fmt.Fprintln(&all, sure(v.Text(ref)), sure(v.Opened(ref)))
+			fmt.Fprintln(&all, storetest.Must(v.Text(ref)), storetest.Must(v.Opened(ref)))
 		}
 		return nil
 	}))
 	return all.String()
 }
 
-func (p *plan) nobodyHas(details ...string) {
-	p.t.Helper()
-	for _, s := range []*sqlite.Store{p.founder, p.lead, p.host} {
-		all := p.readable(s)
+func wantNobodyHas(p *storetest.Plan, details ...string) {
+	p.T.Helper()
+	for _, s := range []*sqlite.Store{p.Founder, p.Lead, p.Host} {
+		all := readableAt(p, s)
 		for _, detail := range details {
-			expect.Lacks(p.t, all, detail)
+			expect.Lacks(p.T, all, detail)
 		}
 	}
 }
 
-func (p *plan) roomStates(rooms ...core.ID) (all []core.RoomState) {
+func roomStates(p *storetest.Plan, rooms ...core.ID) (all []core.RoomState) {
 	for _, id := range rooms {
-		all = append(all, sure(p.founder.RoomDetail(p.t.Context(), id)).State)
+		all = append(all, storetest.Must(p.Founder.RoomDetail(p.T.Context(), id)).State)
 	}
 	return all
 }
 
-func (p *plan) eraseNora() rooms.RoomDetail {
-	p.signUp(signUpForm)
-	room := p.roomAt("4 Invented")
-	p.do(p.founder, amend.ErasePerson{Person: room.Owner})
+func eraseNora(p *storetest.Plan) rooms.RoomDetail {
+	importSignUps(p, signUpForm)
+	room := roomAt(p, "4 Invented")
+	p.Do(p.Founder, amend.ErasePerson{Person: room.Owner})
 	return room
 }
 
-var erasedMembers = map[string]func(*plan){
-	"a guest who relies on her comes first": func(p *plan) {
-		erase := amend.ErasePerson{Person: p.person(p.host)}
-		p.refuses(p.founder, erase, "needs the address")
-		p.do(p.lead, bookings.CancelBooking{Booking: p.booking})
-		p.refuses(p.host, erase, "is expecting help")
-		p.do(p.lead, volunteers.TakeBackPairing{Pairing: p.lift().Pairing})
-		p.do(p.founder, erase)
+var erasedMembers = map[string]func(*storetest.Plan){
+	"a guest who relies on her comes first": func(p *storetest.Plan) {
+		erase := amend.ErasePerson{Person: p.Person(p.Host)}
+		p.WantRefused(p.Founder, erase, "needs the address")
+		p.Do(p.Lead, bookings.CancelBooking{Booking: p.Booking})
+		p.WantRefused(p.Host, erase, "is expecting help")
+		p.Do(p.Lead, volunteers.TakeBackPairing{Pairing: p.Lift().Pairing})
+		p.Do(p.Founder, erase)
 	},
-	"her details go with their copies, and the guest's stay": func(p *plan) {
-		address := p.stay(p.lead).Address
-		p.do(p.host, amend.SetContact{Email: new("rees@example.org"), Phone: new("07700 900555")})
-		p.do(p.host, volunteers.GivePhone{Pairing: p.lift().Pairing, Phone: "07700 900556"})
-		p.do(p.host, bookings.WriteLetter{About: p.booking, Text: "Mind the cat"})
-		p.do(p.founder, safety.Approve{People: []core.ID{p.person(p.host)}, Checks: safety.AllChecks})
-		host := p.freeHost()
-		request := p.do(p.lead, bookings.RequestBooking{Room: p.room, Arrivals: []core.ID{p.guest}, Dates: p.dates})
+	"her details go with their copies, and the guest's stay": func(p *storetest.Plan) {
+		address := p.Stay(p.Lead).Address
+		p.Do(p.Host, amend.SetContact{Email: new("rees@example.org"), Phone: new("07700 900555")})
+		p.Do(p.Host, volunteers.GivePhone{Pairing: p.Lift().Pairing, Phone: "07700 900556"})
+		p.Do(p.Host, bookings.WriteLetter{About: p.Booking, Text: "Mind the cat"})
+		p.Do(p.Founder, safety.Approve{People: []core.ID{p.Person(p.Host)}, Checks: safety.AllChecks})
+		host := freeHost(p)
+		request := p.Do(p.Lead, bookings.RequestBooking{Room: p.Room, Arrivals: []core.ID{p.Guest}, Dates: p.Dates})
 		details := []string{"Siân", address, "rees@example.org", "900555", "900556", "Mind the cat", "Quiet double"}
 		for _, detail := range details {
-			expect.Contains(p.t, p.readable(p.host), detail)
+			expect.Contains(p.T, readableAt(p, p.Host), detail)
 		}
-		p.do(p.founder, amend.ErasePerson{Person: host})
-		p.nobodyHas(details...)
-		expect.Contains(p.t, p.readable(p.lead), "Two suitcases")
-		expect.Equal(p.t, p.roomStates(p.room), []core.RoomState{core.RoomRetired})
-		p.equal(sure(p.lead.BookingDetail(p.t.Context(), request)).State, core.StateDeclined)
-		p.equal(sure(p.founder.OfferDetail(p.t.Context(), p.offer)).State, core.OfferClosed)
-		p.equal(digest(p.t, p.lead), digest(p.t, p.host))
+		p.Do(p.Founder, amend.ErasePerson{Person: host})
+		wantNobodyHas(p, details...)
+		expect.Contains(p.T, readableAt(p, p.Lead), "Two suitcases")
+		expect.Equal(p.T, roomStates(p, p.Room), []core.RoomState{core.RoomRetired})
+		p.Equal(storetest.Must(p.Lead.BookingDetail(p.T.Context(), request)).State, core.StateDeclined)
+		p.Equal(storetest.Must(p.Founder.OfferDetail(p.T.Context(), p.Offer)).State, core.OfferClosed)
+		p.Equal(storetest.Digest(p.T, p.Lead), storetest.Digest(p.T, p.Host))
 	},
-	"that she was unwell is erased too": func(p *plan) {
-		p.do(p.lead, volunteers.TakeBackPairing{Pairing: p.lift().Pairing})
-		p.do(p.host, bookings.CancelBooking{Booking: p.booking, Reason: core.ReasonHostUnwell})
-		p.equal(p.stay(p.lead).Fold.Reason, core.ReasonHostUnwell)
-		p.do(p.founder, amend.ErasePerson{Person: p.person(p.host)})
-		p.equal(p.stay(p.lead).Fold.Reason, core.ReasonHostUnavailable)
+	"that she was unwell is erased too": func(p *storetest.Plan) {
+		p.Do(p.Lead, volunteers.TakeBackPairing{Pairing: p.Lift().Pairing})
+		p.Do(p.Host, bookings.CancelBooking{Booking: p.Booking, Reason: core.ReasonHostUnwell})
+		p.Equal(p.Stay(p.Lead).Fold.Reason, core.ReasonHostUnwell)
+		p.Do(p.Founder, amend.ErasePerson{Person: p.Person(p.Host)})
+		p.Equal(p.Stay(p.Lead).Fold.Reason, core.ReasonHostUnavailable)
 	},
-	"what her computer wrote while it was off goes too": func(p *plan) {
-		do(p.t, p.founder, amend.ErasePerson{Person: p.freeHost()})
-		p.c.now = p.c.now.AddDate(0, 0, 1)
-		do(p.t, p.host, amend.SetContact{Phone: new("07700 900557")})
-		do(p.t, p.host, bookings.WriteLetter{About: p.booking, Text: "Mind the cat"})
-		second := live(p.t, p.host, p.c, 0)
-		p.meet()
-		p.nobodyHas("900557", "Mind the cat", "Quiet double")
-		expect.Equal(p.t, p.roomStates(p.room, second), []core.RoomState{core.RoomRetired, core.RoomRetired})
+	"what her computer wrote while it was off goes too": func(p *storetest.Plan) {
+		storetest.Do(p.T, p.Founder, amend.ErasePerson{Person: freeHost(p)})
+		p.Clock.Time = p.Clock.Time.AddDate(0, 0, 1)
+		storetest.Do(p.T, p.Host, amend.SetContact{Phone: new("07700 900557")})
+		storetest.Do(p.T, p.Host, bookings.WriteLetter{About: p.Booking, Text: "Mind the cat"})
+		second := storetest.AddRoom(p.T, p.Host, p.Clock, 0)
+		p.Share()
+		wantNobodyHas(p, "900557", "Mind the cat", "Quiet double")
+		expect.Equal(p.T, roomStates(p, p.Room, second), []core.RoomState{core.RoomRetired, core.RoomRetired})
 	},
-	"a booking accepted while offline keeps its address until it ends": func(p *plan) {
-		address, host := p.stay(p.lead).Address, p.freeHost()
-		p.booking = p.do(p.lead, bookings.RequestBooking{Room: p.room, Arrivals: []core.ID{p.guest}, Dates: p.dates})
-		do(p.t, p.host, bookings.AcceptBooking{Booking: p.booking})
-		even(p.t, p.host, p.lead)
-		do(p.t, p.lead, bookings.ConfirmBooking{Booking: p.booking})
-		p.c.now = p.c.now.AddDate(0, 0, 1)
-		p.do(p.founder, amend.ErasePerson{Person: host})
-		p.equal(p.stay(p.lead).Address, address)
-		p.reads(p.lead, "no longer")
-		p.do(p.lead, bookings.CancelBooking{Booking: p.booking})
-		p.nobodyHas(address)
+	"a booking accepted while offline keeps its address until it ends": func(p *storetest.Plan) {
+		address, host := p.Stay(p.Lead).Address, freeHost(p)
+		p.Booking = p.Do(p.Lead, bookings.RequestBooking{Room: p.Room, Arrivals: []core.ID{p.Guest}, Dates: p.Dates})
+		storetest.Do(p.T, p.Host, bookings.AcceptBooking{Booking: p.Booking})
+		storetest.Exchange(p.T, p.Host, p.Lead)
+		storetest.Do(p.T, p.Lead, bookings.ConfirmBooking{Booking: p.Booking})
+		p.Clock.Time = p.Clock.Time.AddDate(0, 0, 1)
+		p.Do(p.Founder, amend.ErasePerson{Person: host})
+		p.Equal(p.Stay(p.Lead).Address, address)
+		p.WantTask(p.Lead, "no longer")
+		p.Do(p.Lead, bookings.CancelBooking{Booking: p.Booking})
+		wantNobodyHas(p, address)
 	},
-	"she erases herself, and colleagues' computers erase what they entered": func(p *plan) {
-		host := p.freeHost()
-		p.do(p.founder, amend.SetContact{Person: host, Phone: new("07700 900558")})
-		p.do(p.host, amend.ErasePerson{})
-		p.nobodyHas("900558", "Siân")
-		p.refuses(p.founder, amend.SetContact{Person: host, Phone: new("07700 900559")}, "have been erased")
-		p.refuses(p.host, volunteers.MoveOffer{Offer: p.offer, To: core.OfferOpen}, "have been erased")
+	"she erases herself, and colleagues' computers erase what they entered": func(p *storetest.Plan) {
+		host := freeHost(p)
+		p.Do(p.Founder, amend.SetContact{Person: host, Phone: new("07700 900558")})
+		p.Do(p.Host, amend.ErasePerson{})
+		wantNobodyHas(p, "900558", "Siân")
+		p.WantRefused(p.Founder, amend.SetContact{Person: host, Phone: new("07700 900559")}, "have been erased")
+		p.WantRefused(p.Host, volunteers.MoveOffer{Offer: p.Offer, To: core.OfferOpen}, "have been erased")
 	},
-	"a stop and an open incident outlast her own erasure": func(p *plan) {
-		host := p.freeHost()
-		p.do(p.founder, safety.StopPlacements{Subject: host, Why: "She shouted at her guest."})
-		p.do(p.host, amend.ErasePerson{})
-		stops := sure(safety.ReadAll(p.t.Context(), p.lead, safety.Stops))
-		expect.Len(p.t, stops, 1)
-		p.equal(stops[0].Name, "Siân Rees")
-		x := sure(safety.ReadAll(p.t.Context(), p.founder, safety.Incidents))[0]
-		p.equal(fmt.Sprint(x.Open, x.Title, x.Text), "trueSafety incident about Siân ReesShe shouted at her guest.")
-		again := p.signUp("Name,Email\nSiân Rees,rees@example.org\n").People
-		p.equal(again.New, 0)
-		expect.Contains(p.t, fmt.Sprint(again.Remarks), "Placements with them are stopped")
+	"a stop and an open incident outlast her own erasure": func(p *storetest.Plan) {
+		host := freeHost(p)
+		p.Do(p.Founder, safety.StopPlacements{Subject: host, Why: "She shouted at her guest."})
+		p.Do(p.Host, amend.ErasePerson{})
+		stops := storetest.Must(safety.ReadAll(p.T.Context(), p.Lead, safety.Stops))
+		expect.Len(p.T, stops, 1)
+		p.Equal(stops[0].Name, "Siân Rees")
+		x := storetest.Must(safety.ReadAll(p.T.Context(), p.Founder, safety.Incidents))[0]
+		p.Equal(fmt.Sprint(x.Open, x.Title, x.Text), "trueSafety incident about Siân ReesShe shouted at her guest.")
+		again := importSignUps(p, "Name,Email\nSiân Rees,rees@example.org\n").People
+		p.Equal(again.New, 0)
+		expect.Contains(p.T, fmt.Sprint(again.Remarks), "Placements with them are stopped")
 	},
-	"an old form leaves her out, but not her namesake": func(p *plan) {
-		p.eraseNora()
-		s := p.signUp(signUpForm + "5,1/4/27 9:40,anonymous,,Nora Field,third@example.org,,Buddy;,,,\n")
-		p.equal(fmt.Sprint(s.People.New, s.Rooms.New, s.Offers.New), "1 0 1")
+	"an old form leaves her out, but not her namesake": func(p *storetest.Plan) {
+		eraseNora(p)
+		s := importSignUps(p, signUpForm+"5,1/4/27 9:40,anonymous,,Nora Field,third@example.org,,Buddy;,,,\n")
+		p.Equal(fmt.Sprint(s.People.New, s.Rooms.New, s.Offers.New), "1 0 1")
 		for _, part := range []*intake.Plan{s.People, s.Rooms, s.Offers} {
-			expect.Len(p.t, part.Rejected, 0)
-			expect.Contains(p.t, fmt.Sprint(part.LeftOut), "have been erased")
+			expect.Len(p.T, part.Rejected, 0)
+			expect.Contains(p.T, fmt.Sprint(part.LeftOut), "have been erased")
 		}
-		p.nobodyHas("nora@example.org", "900101", "4 Invented")
-		p.equal(p.roomAt("9 Made-up").HostName, "Nora Field")
+		wantNobodyHas(p, "nora@example.org", "900101", "4 Invented")
+		p.Equal(roomAt(p, "9 Made-up").HostName, "Nora Field")
 	},
-	"she can come back as a new member": func(p *plan) {
-		old := p.eraseNora()
-		p.do(p.founder, imports.ImportPerson{Name: "Nora Field", Org: "RA2", Roles: members.ImportedRoles, Email: "nora@example.org"})
-		s := p.signUp(signUpForm)
-		p.equal(fmt.Sprint(s.People.New, s.Rooms.New, s.Offers.New), "0 1 1")
-		expect.NotEqual(p.t, p.roomAt("4 Invented").Owner, old.Owner)
+	"she can come back as a new member": func(p *storetest.Plan) {
+		old := eraseNora(p)
+		p.Do(p.Founder, imports.ImportPerson{Name: "Nora Field", Org: "RA2", Roles: members.ImportedRoles, Email: "nora@example.org"})
+		s := importSignUps(p, signUpForm)
+		p.Equal(fmt.Sprint(s.People.New, s.Rooms.New, s.Offers.New), "0 1 1")
+		expect.NotEqual(p.T, roomAt(p, "4 Invented").Owner, old.Owner)
 	},
-	"her name alone brings her back, and a stop still covers her address": func(p *plan) {
+	"her name alone brings her back, and a stop still covers her address": func(p *storetest.Plan) {
 		const form = "Name,Email,Address,Postcode,Rent\nIda Moss,ida@example.org,2 Test Row,GU2 7XX,90\n"
-		p.signUp(form)
-		ida := p.roomAt("2 Test").Owner
-		p.do(p.founder, safety.StopPlacements{Subject: ida})
-		p.do(p.founder, amend.ErasePerson{Person: ida})
-		p.do(p.founder, members.InvitePerson{Name: "Ida Moss", Org: "RA2", Roles: core.RoleHost})
-		p.equal(p.signUp(form).Rooms.New, 1)
-		room := p.roomAt("2 Test").ID
-		expect.NoError(p.t, p.lead.WithView(p.t.Context(), func(v command.View) error {
-			p.equal(sure(command.RoomClearance(v, sure(v.Room(room)))).Stopped, true)
+		importSignUps(p, form)
+		ida := roomAt(p, "2 Test").Owner
+		p.Do(p.Founder, safety.StopPlacements{Subject: ida})
+		p.Do(p.Founder, amend.ErasePerson{Person: ida})
+		p.Do(p.Founder, members.InvitePerson{Name: "Ida Moss", Org: "RA2", Roles: core.RoleHost})
+		p.Equal(importSignUps(p, form).Rooms.New, 1)
+		room := roomAt(p, "2 Test").ID
+		expect.NoError(p.T, p.Lead.WithView(p.T.Context(), func(v command.View) error {
+			p.Equal(storetest.Must(command.RoomClearance(v, storetest.Must(v.Room(room)))).Stopped, true)
 			return nil
 		}))
 	},
-	"a namesake who was there all along does not get her details": func(p *plan) {
+	"a namesake who was there all along does not get her details": func(p *storetest.Plan) {
 		const form = "Name,Email\nIda Moss,ida@example.org\n"
-		p.signUp(form)
-		theMembers := sure(p.founder.Members(p.t.Context()))
-		ida := theMembers[slices.IndexFunc(theMembers, func(r query.MemberRow) bool { return r.Name == "Ida Moss" })].Person.ID
-		p.do(p.founder, members.InvitePerson{Name: "Ida Moss", Org: "RA2", Roles: core.RoleHost})
-		p.do(p.founder, amend.ErasePerson{Person: ida})
-		p.equal(p.signUp(form).Accepted(), 0)
+		importSignUps(p, form)
+		memberRows := storetest.Must(p.Founder.Members(p.T.Context()))
+		ida := memberRows[slices.IndexFunc(memberRows, func(r query.MemberRow) bool { return r.Name == "Ida Moss" })].Person.ID
+		p.Do(p.Founder, members.InvitePerson{Name: "Ida Moss", Org: "RA2", Roles: core.RoleHost})
+		p.Do(p.Founder, amend.ErasePerson{Person: ida})
+		p.Equal(importSignUps(p, form).Accepted(), 0)
 	},
-	"lists without email addresses leave her out by name or reference": func(p *plan) {
+	"lists without email addresses leave her out by name or reference": func(p *storetest.Plan) {
 		const rooms, offers = "Ref,Host,Address,Postcode,Rent\nR1,Ida Moss,2 Test Row,GU2 7XX,90\n", "Volunteer,Kind\nIda Moss,Buddy\n"
-		p.signUp("Name,Mobile\nIda Moss,07700 900104\n")
-		p.equal(p.importRooms(rooms).Accepted, 1)
-		p.do(p.founder, amend.ErasePerson{Person: p.roomAt("2 Test").Owner})
-		p.equal(p.importRooms(rooms).Accepted, 0)
-		p.equal(p.importRooms("Ref,Address,Postcode,Rent,Supply\nR1,2 Test Row,GU2 7XX,95,home\nR2,3 Test Row,GU2 7XY,95,home\n").Accepted, 1)
-		o := intake.OffersBy(sure(assets.Builtin()), sure(p.founder.Members(p.t.Context())))
-		o.Answers = p.answers()
-		expect.Contains(p.t, fmt.Sprint(sure(intake.PlanOffers(p.t.Context(), p.founder, p.table(offers), o)).LeftOut), "have been erased")
-		p.nobodyHas("Ida Moss", "2 Test Row")
-		p.equal(p.signUp("Name,Mobile\nMoss Ida,\nIda Mosse,07700 900105\n").People.New, 1)
+		importSignUps(p, "Name,Mobile\nIda Moss,07700 900104\n")
+		p.Equal(importRooms(p, rooms).Accepted, 1)
+		p.Do(p.Founder, amend.ErasePerson{Person: roomAt(p, "2 Test").Owner})
+		p.Equal(importRooms(p, rooms).Accepted, 0)
+		p.Equal(importRooms(p, "Ref,Address,Postcode,Rent,Supply\nR1,2 Test Row,GU2 7XX,95,home\nR2,3 Test Row,GU2 7XY,95,home\n").Accepted, 1)
+		o := intake.OffersBy(storetest.Must(assets.Builtin()), storetest.Must(p.Founder.Members(p.T.Context())))
+		o.Answers = importAnswers(p)
+		expect.Contains(p.T, fmt.Sprint(storetest.Must(intake.PlanOffers(p.T.Context(), p.Founder, readTable(p, offers), o)).LeftOut), "have been erased")
+		wantNobodyHas(p, "Ida Moss", "2 Test Row")
+		p.Equal(importSignUps(p, "Name,Mobile\nMoss Ida,\nIda Mosse,07700 900105\n").People.New, 1)
 	},
-	"another host at her address keeps it": func(p *plan) {
+	"another host at her address keeps it": func(p *storetest.Plan) {
 		const list = "Name,Email,Address,Postcode,Rent,Title\nIda Moss,ida@example.org,2 Test Row,GU2 7XX,90,Front\n" +
 			"Jo Moss,jo@example.org,2 Test Row,GU2 7XX,90,Back\n"
-		p.importRooms(list)
-		p.signUp(list)
-		for i, room := range p.managed() {
-			expect.Contains(p.t, p.readable(p.founder), "2 Test Row", i)
-			p.do(p.founder, amend.ErasePerson{Person: room.Owner})
+		importRooms(p, list)
+		importSignUps(p, list)
+		for i, room := range managedRooms(p) {
+			expect.Contains(p.T, readableAt(p, p.Founder), "2 Test Row", i)
+			p.Do(p.Founder, amend.ErasePerson{Person: room.Owner})
 		}
-		p.nobodyHas("2 Test Row", "Moss")
+		wantNobodyHas(p, "2 Test Row", "Moss")
 	},
 }
 
@@ -226,7 +220,36 @@ func TestErasedMembers(t *testing.T) {
 	for name, play := range erasedMembers {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			play(newPlan(t))
+			play(storetest.NewPlan(t))
 		})
+	}
+}
+
+func TestOtherComputersFinishAnErasure(t *testing.T) {
+	founder, c := storetest.Found(t)
+	first := storetest.Invite(t, founder, c, t.TempDir(), "Bob Lead", "RTP", core.RoleLead)
+	second := storetest.Invite(t, founder, c, t.TempDir(), "Lena Lead", "RTP", core.RoleLead)
+	room := storetest.AddRoom(t, founder, c, 0)
+	allEven(t, founder, first, second)
+	ada, from := storetest.AddArrival(t, first, c, "RTP"), core.DateOf(c.Time)+35
+	booking := storetest.Do(t, first, bookings.RequestBooking{Room: room, Arrivals: []core.ID{ada}, Dates: core.Range{From: from, To: from + 28}}).Began[0]
+	storetest.Do(t, first, bookings.WriteLetter{About: booking, Text: "Adaeze plays the cello."})
+	allEven(t, founder, first, second)
+
+	storetest.Do(t, second, amend.EraseSubject{Subject: ada}) // who wrote none of it
+	d, err := first.ArrivalDetail(t.Context(), ada)
+	expect.NoError(t, err)
+	edit := d.Seen()
+	edit.Personal.Phone = "07700 900123"
+	storetest.Do(t, first, arrivals.ChangeArrival{Arrival: ada, Facts: edit.Facts, Personal: &edit.Personal}) // before hearing of it
+	storetest.Exchange(t, first, second)
+	for _, s := range []*sqlite.Store{first, second} {
+		d, err := s.ArrivalDetail(t.Context(), ada)
+		expect.NoError(t, err)
+		expect.Equal(t, d.Personal, core.Personal{})
+		expect.Equal(t, d.Bookings[0].Guest, "A colleague")
+		messages, err := s.Thread(t.Context(), booking)
+		expect.NoError(t, err)
+		expect.Len(t, messages, 0)
 	}
 }

@@ -11,6 +11,7 @@ import (
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite"
+	"settle.example/settle/marketplace/sqlite/storetest"
 )
 
 // endedStay is a guest whose departure was recorded by mistake. The host's computer has released her nights.
@@ -22,11 +23,11 @@ type endedStay struct {
 func newEndedStay(t *testing.T) endedStay {
 	w := newLaterWorld(t)
 	w.do(w.lead, bookings.ConfirmBooking{Booking: w.booking})
-	dates := sure(w.lead.BookingDetail(t.Context(), w.booking)).Dates
-	w.c.set(dates.From + 2)
+	dates := storetest.Must(w.lead.BookingDetail(t.Context(), w.booking)).Dates
+	w.c.SetDay(dates.From + 2)
 	w.do(w.lead, bookings.MarkArrived{Booking: w.booking, On: dates.From})
 	w.do(w.lead, bookings.MarkLeft{Booking: w.booking})
-	even(t, w.lead, w.first)
+	storetest.Exchange(t, w.lead, w.first)
 	return endedStay{w, core.Range{From: dates.From + 4, To: dates.To + 4}}
 }
 
@@ -35,24 +36,24 @@ func TestAnUpgradeAnswersWhatWaitedForIt(t *testing.T) {
 		w := newEndedStay(t)
 		w.do(w.lead, bookings.UndoDeparture{Booking: w.booking})
 		sqlite.SkipDuties(w.first)
-		carry(t, w.lead, w.first)
-		expect.Equal(t, sure(w.first.BookingDetail(t.Context(), w.booking)).State, core.StateEndedEarly)
+		storetest.Carry(t, w.lead, w.first)
+		expect.Equal(t, storetest.Must(w.first.BookingDetail(t.Context(), w.booking)).State, core.StateEndedEarly)
 		tamper(t, w.first.Dir(), "DELETE FROM setting WHERE key LIKE '%duties%'; UPDATE meta SET rules = 15")
 		if interrupted {
 			expect.NoError(t, w.first.Rebuild(t.Context()))
 		}
 		expect.NoError(t, w.first.Close())
 
-		upgraded := sure(sqlite.Open(t.Context(), w.first.Dir(), sqlite.Options{Now: w.c.Now}))
-		t.Cleanup(closing(t, upgraded))
-		expect.Equal(t, sure(upgraded.BookingDetail(t.Context(), w.booking)).State, core.StateArrived, interrupted)
+		upgraded := storetest.Must(sqlite.Open(t.Context(), w.first.Dir(), sqlite.Options{Now: w.c.Now}))
+		t.Cleanup(storetest.Closing(t, upgraded))
+		expect.Equal(t, storetest.Must(upgraded.BookingDetail(t.Context(), w.booking)).State, core.StateArrived, interrupted)
 	}
 }
 
 func TestCheckingEveryDutyRepeatsNone(t *testing.T) {
 	w := newLaterWorld(t)
 	all := []*sqlite.Store{w.lead, w.first, w.next, w.registrar}
-	evenAll(t, all[0], all[1:]...)
+	storetest.ExchangeAll(t, all[0], all[1:]...)
 	for _, s := range all {
 		before := length(t, s)
 		expect.NoError(t, s.Rebuild(t.Context()))
@@ -74,32 +75,32 @@ func TestNobodyElseGetsTheNightsThatAnUndoingWaitsFor(t *testing.T) {
 	offered := func() []bool {
 		vacant := false
 		expect.NoError(t, w.lead.WithView(ctx, func(v command.View) error {
-			vacant = bookings.Vacancies(sure(v.Room(w.room)), v.System(), core.InstantOf(v.Now()))[0].From <= w.released.From
+			vacant = bookings.Vacancies(storetest.Must(v.Room(w.room)), v.System(), core.InstantOf(v.Now()))[0].From <= w.released.From
 			return nil
 		}))
-		return []bool{vacant, len(sure(w.lead.FindRooms(ctx, bookings.RoomSearch{Dates: w.released}))) > 0}
+		return []bool{vacant, len(storetest.Must(w.lead.FindRooms(ctx, bookings.RoomSearch{Dates: w.released}))) > 0}
 	}
 	expect.Equal(t, offered(), []bool{true, true})
 	w.do(w.lead, bookings.UndoDeparture{Booking: w.booking})
 	expect.Equal(t, offered(), []bool{false, false})
-	other := theArrival(t, w.lead, w.c, "RA2")
+	other := storetest.AddArrival(t, w.lead, w.c, "RA2")
 	refused(request(other))
 	w.do(w.lead, bookings.WithdrawBooking{Booking: w.do(w.lead, request(w.guest))}) // she can ask for her own bed
 
 	w.do(w.lead, bookings.MarkLeft{Booking: w.booking})
 	expect.Equal(t, offered(), []bool{true, true})
-	w.do(w.lead, sure(phonecall.OpenNotice(ctx, w.lead, w.booking)).Told(core.InstantOf(w.c.now)))
+	w.do(w.lead, storetest.Must(phonecall.OpenNotice(ctx, w.lead, w.booking)).Told(core.InstantOf(w.c.Time)))
 	second := w.do(w.lead, request(other))
-	evenAll(t, w.lead, w.first, w.next)
+	storetest.ExchangeAll(t, w.lead, w.first, w.next)
 	w.do(w.lead, bookings.UndoDeparture{Booking: w.booking})
-	carry(t, w.lead, w.next)
+	storetest.Carry(t, w.lead, w.next)
 	_, err := w.next.Do(ctx, bookings.AcceptBooking{Booking: second})
 	expect.Contains(t, core.Sentence(err), "waiting to reopen")
 	w.do(w.first, bookings.AcceptBooking{Booking: second}) // the keeper has not heard
-	carry(t, w.first, w.lead)
+	storetest.Carry(t, w.first, w.lead)
 	refused(bookings.ConfirmBooking{Booking: second})
 
-	room := sure(w.lead.RoomDetail(ctx, w.room))
-	expect.Equal(t, bookings.PlacementIn(&room, w.released, core.InstantOf(w.c.now)).Check(rooms.Reopening), rooms.Reopening)
-	expect.Equal(t, bookings.PlacementIn(&room, w.released, core.InstantOf(w.c.now.Add(15*24*time.Hour))).Check(rooms.Reopening), 0)
+	room := storetest.Must(w.lead.RoomDetail(ctx, w.room))
+	expect.Equal(t, bookings.PlacementIn(&room, w.released, core.InstantOf(w.c.Time)).Check(rooms.Reopening), rooms.Reopening)
+	expect.Equal(t, bookings.PlacementIn(&room, w.released, core.InstantOf(w.c.Time.Add(15*24*time.Hour))).Check(rooms.Reopening), 0)
 }

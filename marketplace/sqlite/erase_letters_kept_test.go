@@ -9,11 +9,12 @@ import (
 	"settle.example/settle/marketplace/speakup"
 	"settle.example/settle/marketplace/speakup/letterrows"
 	"settle.example/settle/marketplace/sqlite"
+	"settle.example/settle/marketplace/sqlite/storetest"
 )
 
 // pass lets days go by, with only some computers on at the end of them.
 func (w *speakUpTrust) pass(days int, on ...*sqlite.Store) {
-	w.clock.now = w.clock.now.AddDate(0, 0, days)
+	w.clock.Time = w.clock.Time.AddDate(0, 0, days)
 	for _, s := range append(on, w.coordinator) {
 		expect.NoError(w.t, s.Ripen(w.t.Context()))
 	}
@@ -22,7 +23,7 @@ func (w *speakUpTrust) pass(days int, on ...*sqlite.Store) {
 
 // reads returns what people wrote in an inbox's concerns.
 func (w *speakUpTrust) reads(in *speakup.Inbox) (texts []string) {
-	for _, c := range sure(in.Concerns(w.t.Context())) {
+	for _, c := range storetest.Must(in.Concerns(w.t.Context())) {
 		for _, message := range c.Messages {
 			if !message.Event {
 				texts = append(texts, message.Text)
@@ -74,7 +75,7 @@ func TestAClosedConcernLeavesTheGuardiansDisk(t *testing.T) {
 	w.raise()
 	w.share(w.ward, w.guardian, idle)
 	w.pass(400, w.guardian, idle)
-	record := func(s *sqlite.Store) string { return sure(s.Setting(ctx, "letters.kept")) }
+	record := func(s *sqlite.Store) string { return storetest.Must(s.Setting(ctx, "letters.kept")) }
 	expect.Len(t, letterrows.OpenKept(record(w.guardian), w.guardian.GuardianSecrets()), 1)
 	expect.Len(t, letterrows.OpenKept(record(w.guardian), w.coordinator.GuardianSecrets()), 0)
 	expect.Equal(t, len(record(w.guardian)), len(record(idle)), "the size says nothing")
@@ -111,7 +112,7 @@ func TestAnErasedLetterDoesNotComeBackFromACopy(t *testing.T) {
 	erase, guardian := w.raiseAndShare(), speakup.ForGuardian(w.guardian)
 	w.pass(100, w.guardian)
 	expect.NoError(t, guardian.Reply(t.Context(), w.onlyConcern(guardian).ID, replyText))
-	do(t, w.coordinator, erase)
+	storetest.Do(t, w.coordinator, erase)
 	for _, days := range []int{0, 300} {
 		w.pass(days, w.guardian)
 		expect.Len(t, w.reads(guardian), 0)

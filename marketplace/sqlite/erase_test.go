@@ -14,6 +14,7 @@ import (
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/markettest"
 	"settle.example/settle/marketplace/sqlite"
+	"settle.example/settle/marketplace/sqlite/storetest"
 	"settle.example/settle/sync/oplog"
 )
 
@@ -64,36 +65,36 @@ func salt(part []byte) []byte { return part[3:19] }
 func TestErasedByRequest(t *testing.T) {
 	ctx := context.Background()
 	founderDir, hostDir := t.TempDir(), t.TempDir()
-	c := &clock{now: markettest.Start}
-	founder := foundIn(t, founderDir, c)
-	host := invite(t, founder, c, hostDir, "Siân Rees", "RA2", core.RoleHost)
-	even(t, founder, host)
-	room := live(t, host, c, 0)
-	even(t, founder, host)
-	guest, other := theArrival(t, founder, c, "RA2"), theArrival(t, founder, c, "RA2")
-	from := core.DateOf(c.now) + 40
-	booking := do(t, founder, bookings.RequestBooking{Room: room, Arrivals: []core.ID{guest}, Dates: core.Range{From: from, To: from + 9}}).Began[0]
-	do(t, founder, bookings.RequestBooking{Room: room, Arrivals: []core.ID{other}, Dates: core.Range{From: from + 20, To: from + 29}})
-	even(t, founder, host)
-	do(t, host, bookings.AcceptBooking{Booking: booking})
-	do(t, host, bookings.WriteLetter{About: booking, Text: "Come in by the back door"})
-	even(t, founder, host)
+	c := &storetest.Clock{Time: markettest.Start}
+	founder := storetest.FoundIn(t, founderDir, c)
+	host := storetest.Invite(t, founder, c, hostDir, "Siân Rees", "RA2", core.RoleHost)
+	storetest.Exchange(t, founder, host)
+	room := storetest.AddRoom(t, host, c, 0)
+	storetest.Exchange(t, founder, host)
+	guest, other := storetest.AddArrival(t, founder, c, "RA2"), storetest.AddArrival(t, founder, c, "RA2")
+	from := core.DateOf(c.Time) + 40
+	booking := storetest.Do(t, founder, bookings.RequestBooking{Room: room, Arrivals: []core.ID{guest}, Dates: core.Range{From: from, To: from + 9}}).Began[0]
+	storetest.Do(t, founder, bookings.RequestBooking{Room: room, Arrivals: []core.ID{other}, Dates: core.Range{From: from + 20, To: from + 29}})
+	storetest.Exchange(t, founder, host)
+	storetest.Do(t, host, bookings.AcceptBooking{Booking: booking})
+	storetest.Do(t, host, bookings.WriteLetter{About: booking, Text: "Come in by the back door"})
+	storetest.Exchange(t, founder, host)
 	away, err := sqlite.Follow(ctx, t.TempDir(), systemOf(t, founder), true, sqlite.Options{Now: c.Now})
 	if err != nil {
 		t.Fatal(err)
 	}
-	t.Cleanup(closing(t, away))
-	carry(t, founder, away)
+	t.Cleanup(storetest.Closing(t, away))
+	storetest.Carry(t, founder, away)
 	before := kept(t, away)
 
 	wantSentence(t, func() error { _, err := host.Do(ctx, amend.EraseSubject{Subject: guest}); return err }())
 	wantSentence(t, func() error { _, err := host.Do(ctx, amend.ErasePerson{Person: other}); return err }())
-	do(t, founder, amend.EraseSubject{Subject: guest})
-	do(t, founder, bookings.CancelBooking{Booking: booking})
-	even(t, founder, host)
-	do(t, host, amend.ErasePerson{})
-	even(t, founder, host)
-	even(t, founder, host)
+	storetest.Do(t, founder, amend.EraseSubject{Subject: guest})
+	storetest.Do(t, founder, bookings.CancelBooking{Booking: booking})
+	storetest.Exchange(t, founder, host)
+	storetest.Do(t, host, amend.ErasePerson{})
+	storetest.Exchange(t, founder, host)
+	storetest.Exchange(t, founder, host)
 	gone := 0
 	for at, part := range before {
 		still, ok := kept(t, founder)[at]
@@ -147,7 +148,7 @@ func TestErasedByRequest(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	t.Cleanup(closing(t, early))
+	t.Cleanup(storetest.Closing(t, early))
 	erasures, err := founder.ReadRuns(ctx, everything(t, founder), 1<<24)
 	if err != nil {
 		t.Fatal(err)
@@ -159,9 +160,9 @@ func TestErasedByRequest(t *testing.T) {
 			}
 		}
 	}
-	carry(t, away, early)
-	carry(t, founder, early)
-	carry(t, founder, away)
+	storetest.Carry(t, away, early)
+	storetest.Carry(t, founder, early)
+	storetest.Carry(t, founder, away)
 	for name, s := range map[string]*sqlite.Store{"early": early, "away": away, "host": host} {
 		have := kept(t, s)
 		for at := range before {
@@ -169,30 +170,30 @@ func TestErasedByRequest(t *testing.T) {
 				t.Errorf("%s has a part that was erased", name)
 			}
 		}
-		if digest(t, s) != digest(t, founder) {
+		if storetest.Digest(t, s) != storetest.Digest(t, founder) {
 			t.Errorf("%s has another digest", name)
 		}
 		if r, err := s.Verify(ctx, nil); err != nil || len(r.Problems) > 0 {
 			t.Errorf("%s: %q (%v)", name, r.Problems, err)
 		}
 	}
-	if err := founder.Rebuild(ctx); err != nil || digest(t, founder) != digest(t, host) {
+	if err := founder.Rebuild(ctx); err != nil || storetest.Digest(t, founder) != storetest.Digest(t, host) {
 		t.Errorf("a rebuild differs (%v)", err)
 	}
 }
 
 // TestErasedWhileABackupReads: what a long read keeps in the write-ahead log goes with the next command after it.
 func TestErasedWhileABackupReads(t *testing.T) {
-	dir, c := t.TempDir(), &clock{now: markettest.Start}
-	s := foundIn(t, dir, c)
+	dir, c := t.TempDir(), &storetest.Clock{Time: markettest.Start}
+	s := storetest.FoundIn(t, dir, c)
 	const title = "Gorseberry cottage, first floor"
-	do(t, s, drafts{{
+	storetest.Do(t, s, drafts{{
 		Fact:        &core.OfferMade{Facts: core.OfferFacts{Kind: core.OfferTour, Org: "RA2", Volunteer: person(t, s), Capacity: 1}},
 		Private:     core.Private{Text: map[core.Field]string{core.FieldTitle: title}},
-		DeleteAfter: core.DateOf(c.now),
+		DeleteAfter: core.DateOf(c.Time),
 	}})
 	endReading := readLong(t, dir)
-	c.now = c.now.AddDate(0, 0, 1)
+	c.Time = c.Time.AddDate(0, 0, 1)
 	if err := s.Ripen(t.Context()); err != nil {
 		t.Fatal(err)
 	}
@@ -200,7 +201,7 @@ func TestErasedWhileABackupReads(t *testing.T) {
 		t.Fatal("nobody read what was erased, so this proves nothing")
 	}
 	endReading()
-	do(t, s, pair())
+	storetest.Do(t, s, pair())
 	if where := remains(t, dir, []byte(title)); where != "" {
 		t.Errorf("the erased title is still in %s", where)
 	}
@@ -208,14 +209,14 @@ func TestErasedWhileABackupReads(t *testing.T) {
 
 // TestWhoMayErase has somebody without authority erase what others wrote.
 func TestWhoMayErase(t *testing.T) {
-	founder, c := found(t)
-	host := invite(t, founder, c, t.TempDir(), "Siân Rees", "RA2", core.RoleHost)
-	even(t, founder, host)
-	guest := theArrival(t, founder, c, "RA2")
-	even(t, founder, host)
+	founder, c := storetest.Found(t)
+	host := storetest.Invite(t, founder, c, t.TempDir(), "Siân Rees", "RA2", core.RoleHost)
+	storetest.Exchange(t, founder, host)
+	guest := storetest.AddArrival(t, founder, c, "RA2")
+	storetest.Exchange(t, founder, host)
 	parts := len(kept(t, founder))
 	var founded core.Ref
-	do(t, founder, looking(func(v command.View) error { founded = v.System().Founded; return nil }))
+	storetest.Do(t, founder, looking(func(v command.View) error { founded = v.System().Founded; return nil }))
 	for _, refs := range [][]core.Ref{{{Device: founder.Device(), Seq: 3}}, {founded}, {{}}, nil} {
 		if _, err := host.Do(context.Background(), drafts{{Fact: &core.PartsErased{Refs: refs}}}); err == nil {
 			t.Errorf("%v was erased", refs)
@@ -227,6 +228,6 @@ func TestWhoMayErase(t *testing.T) {
 	if a, err := founder.ArrivalDetail(context.Background(), guest); err != nil || a.Given == "" {
 		t.Errorf("of the guest there is %q (%v)", a.Given, err)
 	}
-	do(t, founder, drafts{{Fact: &core.PartsErased{Refs: []core.Ref{{Device: founder.Device(), Seq: 1 << 50}, {Device: core.DeviceID{7}, Seq: 9}}}}})
-	even(t, founder, host)
+	storetest.Do(t, founder, drafts{{Fact: &core.PartsErased{Refs: []core.Ref{{Device: founder.Device(), Seq: 1 << 50}, {Device: core.DeviceID{7}, Seq: 9}}}}})
+	storetest.Exchange(t, founder, host)
 }

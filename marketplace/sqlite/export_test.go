@@ -2,13 +2,20 @@ package sqlite
 
 import (
 	"context"
+	"fmt"
 	"math"
 	"os"
+	"path/filepath"
+	"slices"
+	"strings"
 	"time"
 
+	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite/db"
+	"settle.example/settle/marketplace/volunteers"
 	"settle.example/settle/sync/identity"
 	"settle.example/settle/sync/oplog"
 )
@@ -319,4 +326,364 @@ func DoAndRead(ctx context.Context, s *Store, c command.Command, read func(map[c
 		return read(fields)
 	})
 	return err
+}
+
+// CellCounts is what a cell keeps of the features of its rooms.
+type CellCounts struct{ counts pairCounts }
+
+// Add counts a room in (by is 1) or out (-1).
+func (c *CellCounts) Add(features core.Features, by int64) { c.counts.add(features, by) }
+
+// May reports whether a search for features looks at the cell's rooms.
+func (c *CellCounts) May(features core.Features) bool {
+	has, wanted := c.counts.pairs(), pairsOf(features)
+	for i := range wanted {
+		if has[i]&wanted[i] != wanted[i] {
+			return false
+		}
+	}
+	return true
+}
+
+// Kept is the counts as they are stored.
+func (c *CellCounts) Kept() []byte { return c.counts.bytes() }
+
+// ReadCellCounts reads what Kept made.
+func ReadCellCounts(b []byte) (*CellCounts, error) {
+	counts, err := readCounts(b)
+	return &CellCounts{counts}, err
+}
+
+// Decrypted returns how many of some entries the store's queries have decrypted since it was opened.
+func (s *Store) Decrypted(ctx context.Context, refs ...core.Ref) (n int, _ error) {
+	err := s.ask(ctx, func(a *asking) error {
+		keys, err := s.ringKeys(ctx, a.querier)
+		if err != nil {
+			return err
+		}
+		for _, ref := range refs {
+			row, err := entryRow(ctx, a.querier, ref)
+			if err != nil {
+				return err
+			}
+			if _, ok := s.fields.get(openedKey{row, len(keys)}); ok {
+				n++
+			}
+		}
+		return nil
+	})
+	return n, err
+}
+
+// Projected is rooms, arrivals and titles to be written as projections alone, without entries: for benchmarks at a size
+// that would take minutes to act out.
+type Projected struct {
+	Rooms    []*core.Room
+	Arrivals []*core.Arrival
+	Titles   map[core.Ref]string
+	Aliases  map[core.Ref]string
+}
+
+// Project writes projections as a fold would.
+func (s *Store) Project(ctx context.Context, p Projected) error {
+	c, err := s.takeWriter(ctx)
+	if err != nil {
+		return err
+	}
+	err = c.Script("PRAGMA foreign_keys = OFF; PRAGMA secure_delete = OFF") // texts without entries
+	s.giveWriter(c)
+	if err != nil {
+		return err
+	}
+	return s.write(ctx, func(t *tx) error {
+		for _, r := range p.Rooms {
+			a, err := t.numbered(ctx, r.ID, core.AggregateRoom)
+			if err != nil {
+				return err
+			}
+			if err := projectRoom(ctx, t, a, rowsOf(&core.System{}, r), true); err != nil {
+				return err
+			}
+		}
+		for _, arrival := range p.Arrivals {
+			a, err := t.numbered(ctx, arrival.ID, core.AggregateArrival)
+			if err != nil {
+				return err
+			}
+			if err := projectArrival(ctx, t, a, arrival, true); err != nil {
+				return err
+			}
+		}
+		for field, texts := range map[core.Field]map[core.Ref]string{core.FieldTitle: p.Titles, core.FieldAlias: p.Aliases} {
+			for ref, text := range texts {
+				entry, err := entryRow(ctx, t, ref)
+				if err != nil {
+					return err
+				}
+				if err := t.exec(ctx, "INSERT INTO text (entry, field, value) VALUES (?, ?, ?)", entry, field, text); err != nil {
+					return err
+				}
+			}
+		}
+		return nil
+	})
+}
+
+// numbered gives a subject its number, as its first entry would.
+func (t *tx) numbered(ctx context.Context, subject core.ID, kind core.AggregateKind) (*aggregate, error) {
+	a := &aggregate{subject: subject, kind: kind}
+	var err error
+	if a.id, err = t.nextRowID(ctx, `SELECT max(id) FROM aggregate`); err != nil {
+		return nil, err
+	}
+	return a, t.queue(aggregateInsert, a.id, a.subject[:], int64(kind), true, nil, t.nextRevision())
+}
+
+// Dump is every row of every projection, in order, with row numbers replaced by the ids that they stand for: equal for
+// equal projections, however they came about.
+func (s *Store) Dump(ctx context.Context) ([]string, error) {
+	var all []string
+	err := s.readers.look(ctx, func(q querier) error {
+		for _, table := range slices.Backward(projections) {
+			if table == "safety_revision" { // differs from device to device
+				continue
+			}
+			rows, err := dump(ctx, q, table)
+			if err != nil {
+				return err
+			}
+			all = append(all, rows...)
+		}
+		return nil
+	})
+	return all, err
+}
+
+func dump(ctx context.Context, q querier, table string) ([]string, error) {
+	var columns []string
+	if err := q.each(ctx, "SELECT name, type FROM pragma_table_info(?)", []any{table}, func(scan scanner) error {
+		var name, kind string
+		if err := scan(&name, &kind); err != nil {
+			return err
+		}
+		if strings.HasSuffix(name, "sum") { // of row numbers too
+			return nil
+		}
+		column := "x." + name
+		if kind == "INTEGER" && slices.Contains(projections, name) && name != "cap" && name != "cell" {
+			column = fmt.Sprintf("(SELECT y.id FROM %[1]s y WHERE y.%[1]s = x.%[1]s)", name)
+		}
+		columns = append(columns, "quote("+column+")")
+		return nil
+	}); err != nil {
+		return nil, err
+	}
+	var rows []string
+	err := q.each(ctx, "SELECT "+strings.Join(columns, " || ',' || ")+" FROM "+table+" x", nil, func(scan scanner) error {
+		var row string
+		err := scan(&row)
+		rows = append(rows, table+" "+row)
+		return err
+	})
+	slices.Sort(rows)
+	return rows, err
+}
+
+// Pack packs a room and all of its bookings, their rents set under the cap policy in row 7.
+func Pack(r *core.Room) []byte {
+	p := packRoom(r)
+	for _, b := range r.Bookings {
+		p, _ = packPast(packBooking(p, b, 7), b, func(core.Ref) (int64, error) { return 7, nil })
+	}
+	return p
+}
+
+// Unpack reads what Pack wrote; policy is that of row 7.
+func Unpack(packed []byte, policy core.Ref) (*core.Room, error) {
+	u := unpacker{words: map[string]string{}}
+	r, err := u.room(packed, map[int64]core.Ref{7: policy})
+	return &r, err
+}
+
+// BusyRanges is the nights of a room on which no new stay may be.
+var BusyRanges = busyRanges
+
+// Distance and box of the search.
+var (
+	DistanceKM = func(lat, lon float64, to core.Cell) float64 { return rooms.DistanceKM(to, lat, lon) }
+	BoxAround  = boxAround
+)
+
+// ProofsChecked counts the proofs of joining whose signatures the store has checked since it was opened.
+func ProofsChecked(s *Store) (n int) {
+	for _, result := range s.proofs.Range {
+		if result != proofStored {
+			n++
+		}
+	}
+	return n
+}
+
+// DoAllMemberDuties performs every duty that follows a full fold of the system.
+func DoAllMemberDuties(ctx context.Context, s *Store) error {
+	return s.write(ctx, func(t *tx) error {
+		t.membersChanged = true
+		return t.closeWithDuties(ctx)
+	})
+}
+
+// Membership returns what the access log is made from, and how many of those entries were taken in without a full fold.
+func Membership(ctx context.Context, s *Store) (refs []core.Ref, direct int, err error) {
+	err = s.readers.look(ctx, func(q querier) error {
+		f, err := s.foldedAt(ctx, q)
+		if err != nil {
+			return err
+		}
+		for _, row := range f.accessRows() {
+			refs = append(refs, row.Ref)
+		}
+		direct = len(f.newMembership)
+		return nil
+	})
+	return refs, direct, err
+}
+
+// SkipDuties makes the store take in entries without answering them, as an older version does.
+func SkipDuties(s *Store) { s.moved.Store(true) }
+
+// Unfiltered reads what a store holds and its keys open, whatever its user is shown. Tests of encryption use it, so that
+// hiding a record cannot make them pass.
+type Unfiltered struct{ Of *Store }
+
+func unfiltered[T any](ctx context.Context, s *Store, read func(*asking) (T, error)) (answer T, err error) {
+	err = s.askEvenIfRemoved(ctx, func(a *asking) error {
+		a.self = core.DeviceID{}
+		answer, err = read(a)
+		return err
+	})
+	return answer, err
+}
+
+func (u Unfiltered) ArrivalDetail(ctx context.Context, id core.ID) (arrivals.ArrivalDetail, error) {
+	return unfiltered(ctx, u.Of, func(a *asking) (d arrivals.ArrivalDetail, err error) {
+		err = a.readArrival(ctx, id, &d)
+		return d, err
+	})
+}
+
+func (u Unfiltered) Journey(ctx context.Context, id core.ID) (arrivals.Journey, error) {
+	return unfiltered(ctx, u.Of, func(a *asking) (arrivals.Journey, error) { return a.journey(ctx, id, true) })
+}
+
+func (u Unfiltered) Pairings(ctx context.Context, f volunteers.PairingFilter) ([]volunteers.PairingRow, error) {
+	return unfiltered(ctx, u.Of, func(a *asking) ([]volunteers.PairingRow, error) { return a.pairings(ctx, f) })
+}
+
+// UpgradeNow treats all that has happened so far as the work of 0.7.0.
+func UpgradeNow(ctx context.Context, s *Store) error {
+	return s.write(ctx, func(t *tx) error {
+		if err := t.exec(ctx, "DELETE FROM setting WHERE key IN (SELECT value FROM json_each(?))", list(upgradeSettings)); err != nil {
+			return err
+		}
+		return t.noteUpgrade(ctx)
+	})
+}
+
+// EverythingOpened returns all that this computer's keys can decrypt, whether or not a page shows it.
+func EverythingOpened(ctx context.Context, s *Store) (text string, err error) {
+	err = s.askEvenIfRemoved(ctx, func(a *asking) error {
+		entries, err := entriesWhere(ctx, a.querier, "1")
+		for _, e := range entries {
+			fields, err := a.opened(ctx, e.row)
+			if err != nil {
+				return err
+			}
+			if len(fields) > 0 {
+				text += fmt.Sprintln(fields)
+			}
+		}
+		return err
+	})
+	return text, err
+}
+
+// CanOpen reports whether this computer's keys decrypt any part of an entry.
+func CanOpen(ctx context.Context, s *Store, ref core.Ref) (can bool, err error) {
+	err = s.askEvenIfRemoved(ctx, func(a *asking) error {
+		fields, err := s.opened(ctx, a.querier, ref)
+		can = len(fields) > 0
+		return err
+	})
+	return can, err
+}
+
+// SealedKinds returns the kinds of the stored entries that have an encrypted part.
+func SealedKinds(ctx context.Context, s *Store) (kinds []string, err error) {
+	err = s.askEvenIfRemoved(ctx, func(a *asking) error {
+		entries, err := entriesWhere(ctx, a.querier, "1")
+		for _, e := range entries {
+			p, _, err := s.private(ctx, a.querier, e.row)
+			if err != nil {
+				return err
+			}
+			if len(p.Sealed) > 0 && !slices.Contains(kinds, e.entry.Kind) {
+				kinds = append(kinds, e.entry.Kind)
+			}
+		}
+		return err
+	})
+	return kinds, err
+}
+
+// StoredNotes returns the notes and changes whose bytes are on this disk, and whether any key on the disk opens each.
+func StoredNotes(ctx context.Context, s *Store) (opens map[core.Ref]bool, err error) {
+	opens = map[core.Ref]bool{}
+	err = s.askEvenIfRemoved(ctx, func(a *asking) error {
+		keys, err := s.ringKeys(ctx, a.querier)
+		if err != nil {
+			return err
+		}
+		passed, err := s.readPassedKeys(ctx, a.querier)
+		if err != nil {
+			return err
+		}
+		entries, err := entriesWhere(ctx, a.querier, "id IN (SELECT entry FROM statement WHERE kind = 'record.noted')")
+		for _, e := range entries {
+			p, here, err := s.private(ctx, a.querier, e.row)
+			if err != nil {
+				return err
+			}
+			if here {
+				fields := unseal(p, e.entry.Ref.Device, keys)
+				laterKeys{passed: passed}.open(p, e.entry.Ref.Device, fields)
+				opens[e.entry.Ref] = len(fields) > 0
+			}
+		}
+		return err
+	})
+	return opens, err
+}
+
+// StoredText returns the bytes of the data file and its WAL, and every plain text, since some are stored compressed.
+func StoredText(ctx context.Context, s *Store) (text string, err error) {
+	for _, name := range []string{fileName, fileName + "-wal"} {
+		bytes, err := os.ReadFile(filepath.Join(s.dir, name))
+		if err != nil {
+			return "", err
+		}
+		text += string(bytes)
+	}
+	var plain []map[uint]string
+	err = s.askEvenIfRemoved(ctx, func(a *asking) error {
+		entries, err := entriesWhere(ctx, a.querier, "1")
+		for _, e := range entries {
+			p, _, err := s.private(ctx, a.querier, e.row)
+			if err != nil {
+				return err
+			}
+			plain = append(plain, p.Text)
+		}
+		return err
+	})
+	return text + fmt.Sprint(plain), err
 }

@@ -11,6 +11,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/bookings"
@@ -19,6 +20,7 @@ import (
 	"settle.example/settle/marketplace/markettest"
 	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite"
+	"settle.example/settle/marketplace/sqlite/storetest"
 )
 
 // update writes the oldest database again. Once a version has been released its file stays as it is for ever: other
@@ -35,7 +37,7 @@ func TestMigrateTheOldestFile(t *testing.T) {
 	}
 	dir := t.TempDir()
 	unpack(t, oldest, filepath.Join(dir, "settle.db"))
-	s, err := sqlite.Open(context.Background(), dir, sqlite.Options{Now: (&clock{now: markettest.Start}).Now})
+	s, err := sqlite.Open(context.Background(), dir, sqlite.Options{Now: (&storetest.Clock{Time: markettest.Start}).Now})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -56,8 +58,8 @@ func TestMigrateTheOldestFile(t *testing.T) {
 	expect.NoError(t, err)
 	expect.Len(t, report.Problems, 0)
 	expect.AtLeast(t, report.Entries, 15)
-	before := digest(t, s)
-	if err := s.Rebuild(ctx); err != nil || digest(t, s) != before {
+	before := storetest.Digest(t, s)
+	if err := s.Rebuild(ctx); err != nil || storetest.Digest(t, s) != before {
 		t.Errorf("a rebuild comes to something else (%v)", err)
 	}
 }
@@ -100,10 +102,10 @@ func writeOldest(t *testing.T) {
 		}
 	}
 	tamper(t, dir, "DELETE FROM migration WHERE number > 1; UPDATE aggregate SET state = NULL; VACUUM")
-	thePack(t, filepath.Join(dir, "settle.db"), oldest)
+	packFile(t, filepath.Join(dir, "settle.db"), oldest)
 }
 
-func thePack(t *testing.T, from, to string) {
+func packFile(t *testing.T, from, to string) {
 	t.Helper()
 	b, err := os.ReadFile(from)
 	if err != nil {
@@ -157,7 +159,7 @@ func TestStepsComeInAnyOrder(t *testing.T) {
 	}
 	tamper(t, dir, "DROP TABLE erased; DELETE FROM migration WHERE number = 11")
 	for range 2 {
-		s, err := sqlite.Open(context.Background(), dir, sqlite.Options{Now: (&clock{now: markettest.Start}).Now})
+		s, err := sqlite.Open(context.Background(), dir, sqlite.Options{Now: (&storetest.Clock{Time: markettest.Start}).Now})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -176,7 +178,7 @@ func TestStepsComeInAnyOrder(t *testing.T) {
 
 // TestAnotherSchema opens files whose projections an older and a newer program made.
 func TestAnotherSchema(t *testing.T) {
-	dir, o := t.TempDir(), sqlite.Options{Now: (&clock{now: markettest.Start}).Now}
+	dir, o := t.TempDir(), sqlite.Options{Now: (&storetest.Clock{Time: markettest.Start}).Now}
 	if err := lived(t, dir).Close(); err != nil {
 		t.Fatal(err)
 	}
@@ -218,5 +220,19 @@ func TestStoredFilesOpen(t *testing.T) {
 				t.Errorf("got no rooms (%v)", err)
 			}
 		})
+	}
+}
+
+func TestNewerSchema(t *testing.T) {
+	dir := t.TempDir()
+	s := storetest.FoundIn(t, dir, &storetest.Clock{Time: time.Now()})
+	if err := s.Close(); err != nil {
+		t.Fatal(err)
+	}
+	tamper(t, dir, "INSERT INTO migration (number, name) VALUES (999, 'from the future')")
+	_, err := sqlite.Open(context.Background(), dir, sqlite.Options{})
+	wantSentence(t, err)
+	if core.CodeOf(err) != core.Unavailable || !strings.Contains(err.Error(), "newer version") {
+		t.Errorf("of a newer file: %v", err)
 	}
 }

@@ -10,12 +10,13 @@ import (
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/markettest"
 	"settle.example/settle/marketplace/sqlite"
+	"settle.example/settle/marketplace/sqlite/storetest"
 )
 
 // TestNoSystemBeginsInASyncedFolder: what copies folders between computers is known by its folder's name, by what lies in it,
 // by what the system says of it, and by links that lead there.
 func TestNoSystemBeginsInASyncedFolder(t *testing.T) {
-	c := &clock{now: markettest.Start}
+	c := &storetest.Clock{Time: markettest.Start}
 	for name, of := range map[string]struct {
 		folder string
 		within string // a file that the program puts there
@@ -48,7 +49,7 @@ func TestNoSystemBeginsInASyncedFolder(t *testing.T) {
 				t.Fatal(err)
 			}
 			for _, dir := range []string{dir, filepath.Join(link, "Settle")} {
-				s, err := sqlite.Found(t.Context(), dir, founding(c.now), sqlite.Options{Now: c.Now, Folder: "/home/ann/settle"})
+				s, err := sqlite.Found(t.Context(), dir, storetest.Founding(c.Time), sqlite.Options{Now: c.Now, Folder: "/home/ann/settle"})
 				if of.by == "" {
 					if err != nil || s.Misplaced() != "" {
 						t.Fatalf("refused: %v", err)
@@ -70,9 +71,9 @@ func TestNoSystemBeginsInASyncedFolder(t *testing.T) {
 const oneDriveMarker = ".849C9593-D756-4E56-8D6E-42412F2A707B"
 
 func TestATeamIsNotGivenTheRecoveryFile(t *testing.T) {
-	c, library := &clock{now: markettest.Start}, t.TempDir()
+	c, library := &storetest.Clock{Time: markettest.Start}, t.TempDir()
 	expect.NoError(t, os.WriteFile(filepath.Join(library, oneDriveMarker), nil, 0o600))
-	f := founding(c.now)
+	f := storetest.Founding(c.Time)
 	f.Recovery = filepath.Join(library, "recovery.txt")
 	_, err := sqlite.Found(t.Context(), t.TempDir(), f, sqlite.Options{Now: c.Now})
 	expect.Contains(t, core.Sentence(err), "anyone in the team")
@@ -80,8 +81,8 @@ func TestATeamIsNotGivenTheRecoveryFile(t *testing.T) {
 
 // TestASystemInASyncedFolderGoesOn opens one that has been there for long, and says how to move it.
 func TestASystemInASyncedFolderGoesOn(t *testing.T) {
-	c, was := &clock{now: markettest.Start}, t.TempDir()
-	if err := foundIn(t, was, c).Close(); err != nil {
+	c, was := &storetest.Clock{Time: markettest.Start}, t.TempDir()
+	if err := storetest.FoundIn(t, was, c).Close(); err != nil {
 		t.Fatal(err)
 	}
 	dir := filepath.Join(t.TempDir(), "OneDrive", "Settle")
@@ -92,8 +93,8 @@ func TestASystemInASyncedFolderGoesOn(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	t.Cleanup(closing(t, s))
-	do(t, s, pair())
+	t.Cleanup(storetest.Closing(t, s))
+	storetest.Do(t, s, pair())
 	if says := s.Misplaced(); !strings.Contains(says, "OneDrive") || !strings.Contains(says, "move the whole folder "+dir+" to /home/ann/settle") {
 		t.Errorf("it says %q", says)
 	}

@@ -17,11 +17,14 @@ import (
 	"settle.example/settle/marketplace/markettest"
 	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite"
+	"settle.example/settle/marketplace/sqlite/storetest"
 )
 
 const olderSchema = "CREATE TABLE obsolete (a); UPDATE projection SET hash = 'older', tables = tables || ' obsolete'"
 
-func atStart() sqlite.Options { return sqlite.Options{Now: (&clock{now: markettest.Start}).Now} }
+func atStart() sqlite.Options {
+	return sqlite.Options{Now: (&storetest.Clock{Time: markettest.Start}).Now}
+}
 
 // outdated returns a folder as an older Settle left it.
 func outdated(t *testing.T, change string) string {
@@ -105,12 +108,12 @@ func TestAnErasureDeletesTheCopy(t *testing.T) {
 	dir := outdated(t, olderSchema)
 	s := must[*sqlite.Store](t)(sqlite.Open(t.Context(), dir, atStart()))
 	defer s.Close()
-	arrival := do(t, s, arrivals.RecordArrival{
+	arrival := storetest.Do(t, s, arrivals.RecordArrival{
 		Facts:    core.ArrivalFacts{Org: "RA2", Group: "nurse", At: core.InstantOf(markettest.Start.AddDate(0, 0, 30)), Airport: "LHR", Nights: 28},
 		Personal: core.Personal{Given: "Adaeze", Family: "Nwosu"},
 	}).Began[0]
 	expect.Equal(t, hasUpdateCopy(dir), true)
-	do(t, s, amend.EraseSubject{Subject: arrival})
+	storetest.Do(t, s, amend.EraseSubject{Subject: arrival})
 	expect.Equal(t, hasUpdateCopy(dir), false)
 }
 

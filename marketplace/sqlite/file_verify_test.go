@@ -14,6 +14,7 @@ import (
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/markettest"
 	"settle.example/settle/marketplace/sqlite"
+	"settle.example/settle/marketplace/sqlite/storetest"
 )
 
 // tamper changes a closed store's file by hand.
@@ -57,7 +58,7 @@ func TestVerifyFinds(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			dir := copyDir(t, template)
 			tamper(t, dir, c.query)
-			s, err := sqlite.Open(context.Background(), dir, sqlite.Options{Now: (&clock{now: markettest.Start}).Now})
+			s, err := sqlite.Open(context.Background(), dir, sqlite.Options{Now: (&storetest.Clock{Time: markettest.Start}).Now})
 			if err != nil {
 				wantSentence(t, err) // found sooner still
 				if core.CodeOf(err) != core.Damaged {
@@ -145,7 +146,7 @@ func TestDamagedFile(t *testing.T) {
 			}
 			s, err := sqlite.Open(context.Background(), dir, sqlite.Options{})
 			if err == nil {
-				closing(t, s)()
+				storetest.Closing(t, s)()
 				t.Fatal("it was opened")
 			}
 			wantSentence(t, err)

@@ -17,14 +17,15 @@ import (
 	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite"
+	"settle.example/settle/marketplace/sqlite/storetest"
 	"settle.example/settle/sync/identity"
 	"settle.example/settle/sync/oplog"
 )
 
-func reopen(t testing.TB, s *sqlite.Store, c *clock) *sqlite.Store {
+func reopen(t testing.TB, s *sqlite.Store, c *storetest.Clock) *sqlite.Store {
 	t.Helper()
-	again := sure(sqlite.Open(context.Background(), s.Dir(), sqlite.Options{Now: c.Now}))
-	t.Cleanup(closing(t, again))
+	again := storetest.Must(sqlite.Open(context.Background(), s.Dir(), sqlite.Options{Now: c.Now}))
+	t.Cleanup(storetest.Closing(t, again))
 	return again
 }
 
@@ -32,7 +33,7 @@ func reopen(t testing.TB, s *sqlite.Store, c *clock) *sqlite.Store {
 func runsFor(t testing.TB, device core.DeviceID, from, to *sqlite.Store) (runs []*oplog.Run) {
 	t.Helper()
 	ctx, id := context.Background(), oplog.DeviceID(device)
-	lacking := oplog.Range{Device: id, From: sure(to.Vector(ctx))[id] + 1, To: sure(from.Vector(ctx))[id]}
+	lacking := oplog.Range{Device: id, From: storetest.Must(to.Vector(ctx))[id] + 1, To: storetest.Must(from.Vector(ctx))[id]}
 	expect.NoError(t, from.Runs(ctx, lacking, func(r *oplog.Run) error {
 		runs = append(runs, r)
 		return nil
@@ -44,7 +45,7 @@ func runsFor(t testing.TB, device core.DeviceID, from, to *sqlite.Store) (runs [
 type growing struct {
 	*rand.Rand
 	t           *testing.T
-	c           *clock
+	c           *storetest.Clock
 	watched     [3][2]*sqlite.Store
 	all         []*sqlite.Store
 	invitations []identity.Invitation
@@ -52,14 +53,14 @@ type growing struct {
 }
 
 func newGrowing(t *testing.T, seed uint64) *growing {
-	founder, c := found(t)
+	founder, c := storetest.Found(t)
 	g := &growing{Rand: rand.New(rand.NewPCG(seed, 1)), t: t, c: c}
-	g.all = []*sqlite.Store{founder, invite(t, founder, c, t.TempDir(), "Tom Price", "RA2", core.RoleLead), invite(t, founder, c, t.TempDir(), "Ann Lee", "RA2", core.RoleHost)}
-	even(t, founder, g.all[2])
-	do(t, founder, members.NameNode{Device: g.all[2].Device()})
+	g.all = []*sqlite.Store{founder, storetest.Invite(t, founder, c, t.TempDir(), "Tom Price", "RA2", core.RoleLead), storetest.Invite(t, founder, c, t.TempDir(), "Ann Lee", "RA2", core.RoleHost)}
+	storetest.Exchange(t, founder, g.all[2])
+	storetest.Do(t, founder, members.NameNode{Device: g.all[2].Device()})
 	for i, s := range g.all {
-		even(t, g.all[1], founder)
-		even(t, g.all[2], founder)
+		storetest.Exchange(t, g.all[1], founder)
+		storetest.Exchange(t, g.all[2], founder)
 		g.watched[i] = [2]*sqlite.Store{s, reopen(t, s, c)}
 		expect.NoError(t, errors.Join(sqlite.Volatile(s), sqlite.Volatile(g.watched[i][1])))
 	}
@@ -71,12 +72,12 @@ func (g *growing) process(folder int) *sqlite.Store { return g.watched[folder][g
 
 // send carries only what from wrote itself.
 func (g *growing) send(from, to *sqlite.Store) {
-	expect.Len(g.t, sure(to.Append(g.t.Context(), runsFor(g.t, from.Device(), from, to)...)).Faults, 0)
+	expect.Len(g.t, storetest.Must(to.Append(g.t.Context(), runsFor(g.t, from.Device(), from, to)...)).Faults, 0)
 }
 
 func (g *growing) invitation() members.InvitePerson {
 	if g.IntN(5) == 0 {
-		return members.InvitePerson{Person: sure(g.all[g.IntN(len(g.all))].Me(g.t.Context())).Person, Name: "Sam Example", Org: "RA2", Roles: core.RoleHost}
+		return members.InvitePerson{Person: storetest.Must(g.all[g.IntN(len(g.all))].Me(g.t.Context())).Person, Name: "Sam Example", Org: "RA2", Roles: core.RoleHost}
 	}
 	roles := []core.Roles{core.RoleHost, core.RoleVolunteer, core.RoleLead, core.RoleCoordinator, core.RoleGuardian}[g.IntN(5)]
 	return members.InvitePerson{Name: fmt.Sprint("Sam Example", g.Int()), Org: []string{"RA2", "RXX"}[g.IntN(2)], Roles: roles}
@@ -88,8 +89,8 @@ func (g *growing) join() {
 		return
 	}
 	slow := time.Duration(g.IntN(2)*g.IntN(20)) * time.Minute
-	s := sure(sqlite.Join(g.t.Context(), g.t.TempDir(), g.invitations[0], sqlite.Options{Now: func() time.Time { return g.c.now.Add(-slow) }}))
-	g.t.Cleanup(closing(g.t, s))
+	s := storetest.Must(sqlite.Join(g.t.Context(), g.t.TempDir(), g.invitations[0], sqlite.Options{Now: func() time.Time { return g.c.Time.Add(-slow) }}))
+	g.t.Cleanup(storetest.Closing(g.t, s))
 	expect.NoError(g.t, sqlite.Volatile(s))
 	if g.all = append(g.all, s); g.IntN(8) > 0 {
 		g.invitations = g.invitations[1:]
@@ -99,10 +100,10 @@ func (g *growing) join() {
 // step ignores refusals: a computer may not have been admitted, or may have been removed.
 func (g *growing) step() {
 	ctx, founder, newest := g.t.Context(), g.process(0), g.all[len(g.all)-1-g.IntN(3)]
-	g.c.now = g.c.now.Add(2 * time.Minute)
+	g.c.Time = g.c.Time.Add(2 * time.Minute)
 	switch g.IntN(16) {
 	case 0, 1, 2:
-		g.invitations = append(g.invitations, sure(founder.Invite(ctx, g.invitation())))
+		g.invitations = append(g.invitations, storetest.Must(founder.Invite(ctx, g.invitation())))
 	case 3, 4, 5:
 		g.join()
 	case 6:
@@ -111,22 +112,22 @@ func (g *growing) step() {
 		expect.Equal(g.t, errors.Is(err, lost), true, err)
 	case 7:
 		email := fmt.Sprint("sam", g.IntN(99), "@example.org")
-		carry(g.t, founder, newest)
+		storetest.Carry(g.t, founder, newest)
 		_, _ = newest.Do(ctx, amend.SetContact{Email: &email})
 	case 8:
 		if len(g.all) > 5 {
-			me := sure(newest.Me(ctx))
+			me := storetest.Must(newest.Me(ctx))
 			_, _ = founder.Do(ctx, []command.Command{
 				members.RevokeDevice{Device: newest.Device(), Reason: core.ReasonLeft}, members.ChangeRoles{Person: me.Person, Org: "RA2", Roles: core.RoleVolunteer},
 			}[g.IntN(2)])
 		}
 	case 9: // rolled back unless the last of the two admits its device, and the first is known
-		proof := append(sure(newest.Proof(ctx, 1)), sure(g.all[len(g.all)-1].Proof(ctx, 1))...)
+		proof := append(storetest.Must(newest.Proof(ctx, 1)), storetest.Must(g.all[len(g.all)-1].Proof(ctx, 1))...)
 		_, _, _ = g.process(g.IntN(3)).Admit(ctx, proof)
 	case 10, 11:
 		g.send(founder, g.process(1+g.IntN(2)))
 	case 12:
-		carry(g.t, g.process(g.IntN(3)), g.process(g.IntN(3)))
+		storetest.Carry(g.t, g.process(g.IntN(3)), g.process(g.IntN(3)))
 	default:
 		for folder := range g.watched {
 			if g.IntN(3) > 0 {
@@ -140,62 +141,62 @@ func (g *growing) step() {
 func (g *growing) compare() {
 	t, ctx := g.t, g.t.Context()
 	for _, both := range g.watched {
-		fresh := sure(sqlite.Open(ctx, both[0].Dir(), sqlite.Options{Now: g.c.Now}))
+		fresh := storetest.Must(sqlite.Open(ctx, both[0].Dir(), sqlite.Options{Now: g.c.Now}))
 		want, _, err := sqlite.Membership(ctx, fresh)
 		expect.NoError(t, err)
 		for _, s := range both {
 			got, direct, err := sqlite.Membership(ctx, s)
 			expect.NoError(t, err)
 			expect.Equal(t, got, want, "the access log")
-			expect.Equal(t, digest(t, s), digest(t, fresh))
+			expect.Equal(t, storetest.Digest(t, s), storetest.Digest(t, fresh))
 			g.direct += min(direct, 1)
 		}
-		length := sure(fresh.Length(ctx))
+		length := storetest.Must(fresh.Length(ctx))
 		expect.NoError(t, sqlite.DoAllMemberDuties(ctx, fresh))
-		expect.Equal(t, sure(fresh.Length(ctx)), length, "a duty was left undone")
+		expect.Equal(t, storetest.Must(fresh.Length(ctx)), length, "a duty was left undone")
 		expect.NoError(t, fresh.Close())
 	}
 }
 
 func TestAGrantThatCouldNotBeWrittenFollowsTheNextNewMember(t *testing.T) {
-	ctx, c := t.Context(), &clock{now: markettest.Start}
-	founder := foundIn(t, t.TempDir(), c, func(f *sqlite.Founding) { f.Rehearsal = false })
-	arrival := do(t, founder, arrivals.RecordArrival{
-		Facts:    core.ArrivalFacts{Org: "RA2", Group: "nurse", At: core.InstantOf(c.now.AddDate(0, 0, 35)), Airport: "LHR", Nights: 28},
+	ctx, c := t.Context(), &storetest.Clock{Time: markettest.Start}
+	founder := storetest.FoundIn(t, t.TempDir(), c, func(f *sqlite.Founding) { f.Rehearsal = false })
+	arrival := storetest.Do(t, founder, arrivals.RecordArrival{
+		Facts:    core.ArrivalFacts{Org: "RA2", Group: "nurse", At: core.InstantOf(c.Time.AddDate(0, 0, 35)), Airport: "LHR", Nights: 28},
 		Personal: core.Personal{Given: "Adaeze", Family: "Nwosu"},
 	}).Began[0]
-	lead := invite(t, founder, c, t.TempDir(), "Tom Price", "RA2", core.RoleLead)
-	c.now = c.now.AddDate(0, 0, 30)
-	do(t, founder, rooms.AddHome{LodgerLimit: 2, Address: "1 Mill Lane, Guildford"})
-	length := sure(founder.Length(ctx))
+	lead := storetest.Invite(t, founder, c, t.TempDir(), "Tom Price", "RA2", core.RoleLead)
+	c.Time = c.Time.AddDate(0, 0, 30)
+	storetest.Do(t, founder, rooms.AddHome{LodgerLimit: 2, Address: "1 Mill Lane, Guildford"})
+	length := storetest.Must(founder.Length(ctx))
 
-	c.now = c.now.AddDate(0, 0, -30) // a computer whose clock is behind writes nothing
-	carry(t, lead, founder)
-	expect.Equal(t, sure(founder.Length(ctx)), length)
+	c.Time = c.Time.AddDate(0, 0, -30) // a computer whose clock is behind writes nothing
+	storetest.Carry(t, lead, founder)
+	expect.Equal(t, storetest.Must(founder.Length(ctx)), length)
 
-	c.now = c.now.AddDate(0, 0, 30)
-	sure(reopen(t, founder, c).Invite(ctx, members.InvitePerson{Name: "Ann Lee", Org: "RA2", Roles: core.RoleHost}))
-	carry(t, founder, lead)
-	expect.Equal(t, sure(lead.ArrivalDetail(ctx, arrival)).Given, "Adaeze")
+	c.Time = c.Time.AddDate(0, 0, 30)
+	storetest.Must(reopen(t, founder, c).Invite(ctx, members.InvitePerson{Name: "Ann Lee", Org: "RA2", Roles: core.RoleHost}))
+	storetest.Carry(t, founder, lead)
+	expect.Equal(t, storetest.Must(lead.ArrivalDetail(ctx, arrival)).Given, "Adaeze")
 }
 
 func TestOnlyOpeningReliesOnTheStoredOutcomeOfAJoin(t *testing.T) {
 	ctx := t.Context()
-	s, c := found(t)
-	forged := sure(s.Invite(ctx, members.InvitePerson{Name: "Tom Price", Org: "RA2", Roles: core.RoleLead}))
+	s, c := storetest.Found(t)
+	forged := storetest.Must(s.Invite(ctx, members.InvitePerson{Name: "Tom Price", Org: "RA2", Roles: core.RoleLead}))
 	forged.OneUse = identity.NewOneUseKey()
 	stranger := joinWith(t, c, forged)
 	admission := func(s *sqlite.Store) sqlite.Admission {
-		return sure(s.Admission(ctx, oplog.DeviceID(stranger.Device())))
+		return storetest.Must(s.Admission(ctx, oplog.DeviceID(stranger.Device())))
 	}
-	carry(t, stranger, s)
+	storetest.Carry(t, stranger, s)
 	expect.Equal(t, admission(s), sqlite.AdmissionRevoked)
 	expect.Equal(t, admission(reopen(t, s, c)), sqlite.AdmissionRevoked)
 
 	tamper(t, s.Dir(), "UPDATE entry SET outcome = 0, why = NULL WHERE why = 'proof'")
 	altered := reopen(t, s, c)
-	expect.Equal(t, sure(altered.Verify(ctx, nil)).Stale, true)
+	expect.Equal(t, storetest.Must(altered.Verify(ctx, nil)).Stale, true)
 	expect.NoError(t, altered.Rebuild(ctx))
 	expect.Equal(t, admission(altered), sqlite.AdmissionRevoked)
-	expect.Len(t, sure(altered.Verify(ctx, nil)).Problems, 0)
+	expect.Len(t, storetest.Must(altered.Verify(ctx, nil)).Problems, 0)
 }

@@ -18,18 +18,19 @@ import (
 	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite"
+	"settle.example/settle/marketplace/sqlite/storetest"
 )
 
 // histories returns all that someone reads in the History of the guest, her booking and some members.
 func (h *placement) histories(s *sqlite.Store, members ...*sqlite.Store) string {
 	ctx := h.t.Context()
-	lines, err := history.OfGuest(ctx, s, sure(assets.Builtin()), h.guest)
+	lines, err := history.OfGuest(ctx, s, storetest.Must(assets.Builtin()), h.guest)
 	if core.CodeOf(err) != core.NotAllowed {
 		expect.NoError(h.t, err)
 	}
-	lines = append(lines, sure(history.OfBooking(ctx, s, h.booking))...)
+	lines = append(lines, storetest.Must(history.OfBooking(ctx, s, h.booking))...)
 	for _, member := range members {
-		lines = append(lines, sure(history.OfMember(ctx, s, personAt(h.t, member)))...)
+		lines = append(lines, storetest.Must(history.OfMember(ctx, s, storetest.PersonAt(h.t, member)))...)
 	}
 	var text strings.Builder
 	for _, l := range lines {
@@ -42,14 +43,14 @@ func TestHistoryShowsEachLineOnlyToThoseWhoMayKnow(t *testing.T) {
 	for _, roles := range []core.Roles{core.RoleHost, core.RoleHost | core.RoleLead} {
 		h := newPlacement(t, roles)
 		stranger := h.join("Sam Stranger", "RXX", core.RoleHost|core.RoleRegistrar)
-		do(t, h.lead, arrivals.EditPersonal{Arrival: h.guest, Edit: func(p *core.Personal) { p.Flight = "BA100" }})
-		do(t, h.coordinator, arrivals.EditPersonal{Arrival: h.guest, Edit: func(p *core.Personal) { p.Phone = "07700 900201" }}) // offline
-		do(t, h.lead, payment.Set{Booking: h.booking, Terms: core.PaymentTerms{Payer: core.PayerGuest}, Deposit: 5000})
-		do(t, h.host, amend.SetContact{Phone: new("07700 900301")})
-		do(t, h.lead, diary.Add{About: h.guest, Text: "Has a saxophone"})
-		do(t, h.lead, diary.Add{About: personAt(t, h.host), Text: "Phoned twice"})
+		storetest.Do(t, h.lead, arrivals.EditPersonal{Arrival: h.guest, Edit: func(p *core.Personal) { p.Flight = "BA100" }})
+		storetest.Do(t, h.coordinator, arrivals.EditPersonal{Arrival: h.guest, Edit: func(p *core.Personal) { p.Phone = "07700 900201" }}) // offline
+		storetest.Do(t, h.lead, payment.Set{Booking: h.booking, Terms: core.PaymentTerms{Payer: core.PayerGuest}, Deposit: 5000})
+		storetest.Do(t, h.host, amend.SetContact{Phone: new("07700 900301")})
+		storetest.Do(t, h.lead, diary.Add{About: h.guest, Text: "Has a saxophone"})
+		storetest.Do(t, h.lead, diary.Add{About: storetest.PersonAt(t, h.host), Text: "Phoned twice"})
 		h.share()
-		even(t, h.coordinator, stranger)
+		storetest.Exchange(t, h.coordinator, stranger)
 
 		leads := "coordinator lead"
 		if roles.Has(core.RoleLead) {
@@ -75,34 +76,34 @@ func TestHistoryShowsEachLineOnlyToThoseWhoMayKnow(t *testing.T) {
 				expect.Equal(t, strings.Contains(said, line), strings.Contains(readers, name), roles, name, line, said)
 			}
 		}
-		_, err := profile.Read(t.Context(), stranger, personAt(t, h.host))
+		_, err := profile.Read(t.Context(), stranger, storetest.PersonAt(t, h.host))
 		expect.Equal(t, core.CodeOf(err), core.NotAllowed)
 	}
 }
 
 func TestHistoryTellsSomeoneKeptAwayNothingNew(t *testing.T) {
 	h, ctx := newPlacement(t, core.RoleHost|core.RoleLead), t.Context()
-	room, day := liveAt(t, h.coordinator, h.c, 1, "9 Other Street"), core.DateOf(h.c.now)
+	room, day := storetest.AddRoomAt(t, h.coordinator, h.c, 1, "9 Other Street"), core.DateOf(h.c.Time)
 	h.share()
 	request := func(from core.Date) core.ID {
-		return do(t, h.lead, bookings.RequestBooking{Room: room, Arrivals: []core.ID{h.guest}, Dates: core.Range{From: from, To: from + 14}}).Began[0]
+		return storetest.Do(t, h.lead, bookings.RequestBooking{Room: room, Arrivals: []core.ID{h.guest}, Dates: core.Range{From: from, To: from + 14}}).Began[0]
 	}
 	known := request(day + 26)
 	h.share()
 	seen := func() string {
-		next, own := sure(profile.Read(ctx, h.host, personAt(t, h.coordinator))), sure(profile.Read(ctx, h.host, personAt(t, h.host)))
-		found := sure(h.host.Arrivals(ctx, guests.ArrivalFilter{Text: "07700 900777"}))
-		return fmt.Sprint(h.histories(h.host, h.host, h.coordinator), next.Guests, own.Stopped, own.Rooms, len(found), sure(h.host.WhoPays(ctx, known)).Deposit)
+		next, own := storetest.Must(profile.Read(ctx, h.host, storetest.PersonAt(t, h.coordinator))), storetest.Must(profile.Read(ctx, h.host, storetest.PersonAt(t, h.host)))
+		found := storetest.Must(h.host.Arrivals(ctx, guests.ArrivalFilter{Text: "07700 900777"}))
+		return fmt.Sprint(h.histories(h.host, h.host, h.coordinator), next.Guests, own.Stopped, own.Rooms, len(found), storetest.Must(h.host.WhoPays(ctx, known)).Deposit)
 	}
 	before := seen()
-	do(t, h.lead, safety.StopPlacements{Subject: personAt(t, h.host)})
+	storetest.Do(t, h.lead, safety.StopPlacements{Subject: storetest.PersonAt(t, h.host)})
 	h.feelsUnsafe()
-	do(t, h.lead, payment.Set{Booking: known, Terms: core.PaymentTerms{Payer: core.PayerTrust}, Deposit: 5000})
+	storetest.Do(t, h.lead, payment.Set{Booking: known, Terms: core.PaymentTerms{Payer: core.PayerTrust}, Deposit: 5000})
 	h.share()
 	expect.Equal(t, seen(), before, "after only a change of payer")
 
-	do(t, h.lead, arrivals.EditPersonal{Arrival: h.guest, Edit: func(p *core.Personal) { p.Flight, p.Phone = "BA200", "07700 900777" }})
-	do(t, h.lead, bookings.WithdrawBooking{Booking: known})
+	storetest.Do(t, h.lead, arrivals.EditPersonal{Arrival: h.guest, Edit: func(p *core.Personal) { p.Flight, p.Phone = "BA200", "07700 900777" }})
+	storetest.Do(t, h.lead, bookings.WithdrawBooking{Booking: known})
 	request(day + 45)
 	h.share()
 	expect.Equal(t, seen(), before)
@@ -111,26 +112,26 @@ func TestHistoryTellsSomeoneKeptAwayNothingNew(t *testing.T) {
 	expect.Contains(t, said, "set the flight to BA200")
 	expect.Contains(t, said, "set the deposit to £50.00")
 	expect.Lacks(t, said, "safe")
-	expect.Equal(t, sure(profile.Read(ctx, h.lead, personAt(t, h.host))).Stopped, true)
+	expect.Equal(t, storetest.Must(profile.Read(ctx, h.lead, storetest.PersonAt(t, h.host))).Stopped, true)
 }
 
 func TestSearchFindsOnlyPresentDetailsThatTheUserCanRead(t *testing.T) {
 	h, ctx := newPlacement(t, core.RoleHost), t.Context()
 	pastoral := h.join("Pat Pastoral", "RXX", core.RoleVolunteer)
 	h.share()
-	do(t, h.lead, arrivals.EditPersonal{Arrival: h.guest, Edit: func(p *core.Personal) { p.Phone, p.Email = "07700 900201", "ag@example.org" }})
-	do(t, h.lead, arrivals.NameTeam{Arrival: h.guest, Role: core.TeamPastoral, Person: personAt(t, pastoral)})
-	do(t, h.host, amend.SetContact{Phone: new("07700 900300")})
-	do(t, h.host, amend.SetContact{Phone: new("07700 900301")})
+	storetest.Do(t, h.lead, arrivals.EditPersonal{Arrival: h.guest, Edit: func(p *core.Personal) { p.Phone, p.Email = "07700 900201", "ag@example.org" }})
+	storetest.Do(t, h.lead, arrivals.NameTeam{Arrival: h.guest, Role: core.TeamPastoral, Person: storetest.PersonAt(t, pastoral)})
+	storetest.Do(t, h.host, amend.SetContact{Phone: new("07700 900300")})
+	storetest.Do(t, h.host, amend.SetContact{Phone: new("07700 900301")})
 	h.share()
-	even(t, h.coordinator, pastoral)
+	storetest.Exchange(t, h.coordinator, pastoral)
 	for s, want := range map[*sqlite.Store]int{h.coordinator: 1, h.lead: 1, pastoral: 1, h.other: 0, h.host: 0} {
 		for _, text := range []string{"Ada", "+44 (0)7700-900201", "AG@example.org"} {
-			expect.Len(t, sure(s.Arrivals(ctx, guests.ArrivalFilter{Text: text})), want, text)
+			expect.Len(t, storetest.Must(s.Arrivals(ctx, guests.ArrivalFilter{Text: text})), want, text)
 		}
 	}
 	for s, want := range map[*sqlite.Store]int{h.coordinator: 1, h.lead: 1, h.other: 0} {
-		expect.Equal(t, len(sure(profile.FindMembers(ctx, s, "+447700900301"))), want)
-		expect.Equal(t, len(sure(profile.FindMembers(ctx, s, "07700 900300"))), 0, "a replaced number")
+		expect.Equal(t, len(storetest.Must(profile.FindMembers(ctx, s, "+447700900301"))), want)
+		expect.Equal(t, len(storetest.Must(profile.FindMembers(ctx, s, "07700 900300"))), 0, "a replaced number")
 	}
 }

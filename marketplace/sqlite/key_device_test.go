@@ -12,6 +12,7 @@ import (
 	"settle.example/settle/marketplace/markettest"
 	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/sqlite"
+	"settle.example/settle/marketplace/sqlite/storetest"
 	"settle.example/settle/sync/identity"
 )
 
@@ -53,14 +54,14 @@ func newVault() *vault { return &vault{kept: map[string]string{}} }
 // keyed founds a system with options and returns its folder and them; the store is closed.
 func keyed(t *testing.T, o sqlite.Options) (dir string, _ sqlite.Options) {
 	t.Helper()
-	dir, c := t.TempDir(), &clock{now: markettest.Start}
+	dir, c := t.TempDir(), &storetest.Clock{Time: markettest.Start}
 	o.Now = c.Now
-	s, err := sqlite.Found(context.Background(), dir, founding(c.now), o)
+	s, err := sqlite.Found(context.Background(), dir, storetest.Founding(c.Time), o)
 	if err != nil {
 		t.Fatal(err)
 	}
-	do(t, s, pair())
-	closing(t, s)()
+	storetest.Do(t, s, pair())
+	storetest.Closing(t, s)()
 	return dir, o
 }
 
@@ -80,7 +81,7 @@ func change(t *testing.T, dir string, o sqlite.Options, act func(*sqlite.Store) 
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer closing(t, s)()
+	defer storetest.Closing(t, s)()
 	if err := act(s); err != nil {
 		t.Fatal(err)
 	}
@@ -178,7 +179,7 @@ func TestRestoreAsksForThePassphraseOfTheKeyHere(t *testing.T) {
 	s, done, err := sqlite.Restore(context.Background(), backup, dir, sqlite.Restoring{Options: o})
 	expect.NoError(t, err)
 	expect.Equal(t, done.MayWrite, true)
-	closing(t, s)()
+	storetest.Closing(t, s)()
 	if way(t, dir) != identity.WayPassphrase {
 		t.Error("the new key is not locked as the old one was")
 	}
@@ -207,16 +208,16 @@ func wantsNewPassphrase(t *testing.T, err error) {
 }
 
 func TestNoKeyIsLeftToAVaultThatForgets(t *testing.T) {
-	ctx, dir, c, v := t.Context(), t.TempDir(), &clock{now: markettest.Start}, newVault()
+	ctx, dir, c, v := t.Context(), t.TempDir(), &storetest.Clock{Time: markettest.Start}, newVault()
 	o := sqlite.Options{Now: c.Now, Vault: v, VaultForgets: func(string) bool { return true }}
-	_, err := sqlite.Found(ctx, dir, founding(c.now), o)
+	_, err := sqlite.Found(ctx, dir, storetest.Founding(c.Time), o)
 	wantsNewPassphrase(t, err)
 
 	o.Passphrase = words
-	s, err := sqlite.Found(ctx, dir, founding(c.now), o)
+	s, err := sqlite.Found(ctx, dir, storetest.Founding(c.Time), o)
 	expect.NoError(t, err)
 	wantsNewPassphrase(t, s.SetPassphrase(ctx, ""))
-	invitation, err := s.Invite(ctx, members.InvitePerson{Name: "Noor Haddad", Org: founding(c.now).Org, Roles: core.RoleHost})
+	invitation, err := s.Invite(ctx, members.InvitePerson{Name: "Noor Haddad", Org: storetest.Founding(c.Time).Org, Roles: core.RoleHost})
 	expect.NoError(t, err)
 	expect.NoError(t, s.Close())
 

@@ -12,6 +12,7 @@ import (
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite"
+	"settle.example/settle/marketplace/sqlite/storetest"
 	"settle.example/settle/sync/identity"
 )
 
@@ -115,6 +116,6 @@ func TestLockingNeverReplacesAnotherRecoveryFile(t *testing.T) {
 func TestANewSystemNeverReplacesALockedRecoveryFile(t *testing.T) {
 	dir, o := keyed(t, sqlite.Options{Passphrase: words})
 	expect.NoError(t, os.Remove(filepath.Join(dir, "settle.db")))
-	_, err := sqlite.Found(t.Context(), dir, founding(o.Now()), o)
+	_, err := sqlite.Found(t.Context(), dir, storetest.Founding(o.Now()), o)
 	expect.Contains(t, core.Sentence(err), "recovery file for another system")
 }

@@ -13,24 +13,25 @@ import (
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite"
+	"settle.example/settle/marketplace/sqlite/storetest"
 	"settle.example/settle/sync/oplog"
 )
 
 // copied founds a system with a member, copies the member's folder, and lets both copies go on by themselves.
-func copied(t *testing.T) (founder, one, two *sqlite.Store, c *clock, proof [2]*oplog.Run) {
+func copied(t *testing.T) (founder, one, two *sqlite.Store, c *storetest.Clock, proof [2]*oplog.Run) {
 	t.Helper()
 	return copiedAs(t, core.RoleHost)
 }
 
-func copiedAs(t *testing.T, roles core.Roles) (founder, one, two *sqlite.Store, c *clock, proof [2]*oplog.Run) {
+func copiedAs(t *testing.T, roles core.Roles) (founder, one, two *sqlite.Store, c *storetest.Clock, proof [2]*oplog.Run) {
 	t.Helper()
 	ctx := context.Background()
-	founder, c = found(t)
+	founder, c = storetest.Found(t)
 	dir, twin := t.TempDir(), t.TempDir()
-	one = invite(t, founder, c, dir, "Tom Price", "RA2", roles)
-	even(t, founder, one)
-	do(t, one, rooms.AddHome{LodgerLimit: 1, Address: "1 Mill Lane"})
-	carry(t, one, founder)
+	one = storetest.Invite(t, founder, c, dir, "Tom Price", "RA2", roles)
+	storetest.Exchange(t, founder, one)
+	storetest.Do(t, one, rooms.AddHome{LodgerLimit: 1, Address: "1 Mill Lane"})
+	storetest.Carry(t, one, founder)
 	if err := one.Close(); err != nil {
 		t.Fatal(err)
 	}
@@ -42,13 +43,13 @@ func copiedAs(t *testing.T, roles core.Roles) (founder, one, two *sqlite.Store, 
 		if err != nil {
 			t.Fatal(err)
 		}
-		t.Cleanup(closing(t, s))
+		t.Cleanup(storetest.Closing(t, s))
 		shared, err := s.Length(ctx)
 		if err != nil {
 			t.Fatal(err)
 		}
-		do(t, s, rooms.AddHome{LodgerLimit: i + 1, Address: []string{"2 Mill Lane", "3 Mill Lane"}[i]})
-		do(t, s, rooms.AddHome{LodgerLimit: 2, Address: "4 Mill Lane"})
+		storetest.Do(t, s, rooms.AddHome{LodgerLimit: i + 1, Address: []string{"2 Mill Lane", "3 Mill Lane"}[i]})
+		storetest.Do(t, s, rooms.AddHome{LodgerLimit: 2, Address: "4 Mill Lane"})
 		if proof[i], err = runFrom(ctx, s, oplog.DeviceID(s.Device()), shared+1); err != nil || proof[i] == nil {
 			t.Fatalf("no run (%v)", err)
 		}
@@ -83,8 +84,8 @@ func TestForkCutsTheLogEverywhere(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		t.Cleanup(closing(t, s))
-		carry(t, of, s)
+		t.Cleanup(storetest.Closing(t, s))
+		storetest.Carry(t, of, s)
 		return s
 	}
 	sawOne, sawTwo, sawNone := witness(one), witness(two), witness(founder)
@@ -133,17 +134,17 @@ func TestCutLogIsPassedOn(t *testing.T) {
 	if _, _, err := founder.Fork(ctx, proof[0], proof[1]); err != nil {
 		t.Fatal(err)
 	}
-	carry(t, one, founder)
+	storetest.Carry(t, one, founder)
 	fresh, err := sqlite.Follow(ctx, t.TempDir(), systemOf(t, founder), true, sqlite.Options{Now: c.Now})
 	if err != nil {
 		t.Fatal(err)
 	}
-	t.Cleanup(closing(t, fresh))
+	t.Cleanup(storetest.Closing(t, fresh))
 	if _, _, err := fresh.Fork(ctx, proof[0], proof[1]); err != nil {
 		t.Fatal(err)
 	}
-	carry(t, founder, fresh)
-	even(t, founder, fresh)
+	storetest.Carry(t, founder, fresh)
+	storetest.Exchange(t, founder, fresh)
 }
 
 func TestForkRefusesWhatProvesNothing(t *testing.T) {

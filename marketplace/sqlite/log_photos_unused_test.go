@@ -14,12 +14,13 @@ import (
 	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite"
+	"settle.example/settle/marketplace/sqlite/storetest"
 )
 
 // album is a host's room with a photo, which a coordinator's computer holds too.
 type album struct {
 	t             *testing.T
-	c             *clock
+	c             *storetest.Clock
 	founder, host *sqlite.Store
 	dirs          []string
 	room          core.ID
@@ -32,11 +33,11 @@ const photoPattern = "the pixels of an attic with a skylight "
 var photoBytes = bytes.Repeat([]byte(photoPattern), 500)
 
 func newAlbum(t *testing.T) *album {
-	a := &album{t: t, c: &clock{now: markettest.Start}, dirs: []string{t.TempDir(), t.TempDir()}}
-	a.founder = foundIn(t, a.dirs[0], a.c)
-	a.host = invite(t, a.founder, a.c, a.dirs[1], "Siân Rees", "RA2", core.RoleHost)
-	even(t, a.founder, a.host)
-	a.room, a.photo = live(t, a.host, a.c, 0), sure(a.host.PutPhoto(t.Context(), photoBytes))
+	a := &album{t: t, c: &storetest.Clock{Time: markettest.Start}, dirs: []string{t.TempDir(), t.TempDir()}}
+	a.founder = storetest.FoundIn(t, a.dirs[0], a.c)
+	a.host = storetest.Invite(t, a.founder, a.c, a.dirs[1], "Siân Rees", "RA2", core.RoleHost)
+	storetest.Exchange(t, a.founder, a.host)
+	a.room, a.photo = storetest.AddRoom(t, a.host, a.c, 0), storetest.Must(a.host.PutPhoto(t.Context(), photoBytes))
 	a.do(a.host, a.add(a.room))
 	expect.NoError(t, a.founder.PutBlob(t.Context(), photoBytes))
 	return a
@@ -47,12 +48,12 @@ func (a *album) add(room core.ID) rooms.AddPhoto {
 }
 
 func (a *album) do(s *sqlite.Store, c command.Command) {
-	do(a.t, s, c)
-	even(a.t, a.founder, a.host)
+	storetest.Do(a.t, s, c)
+	storetest.Exchange(a.t, a.founder, a.host)
 }
 
 func (a *album) wait(d time.Duration) {
-	a.c.now = a.c.now.Add(d)
+	a.c.Time = a.c.Time.Add(d)
 	expect.NoError(a.t, a.founder.Ripen(a.t.Context()))
 	expect.NoError(a.t, a.host.Ripen(a.t.Context()))
 }
@@ -72,9 +73,9 @@ func (a *album) shared(want bool) {
 		expect.Equal(a.t, served, want)
 		_, err = s.Photo(a.t.Context(), a.photo)
 		expect.Equal(a.t, err == nil, want)
-		expect.Equal(a.t, len(sure(s.HeldBlobs(a.t.Context(), core.BlobID{}, 9))) == 1, want)
+		expect.Equal(a.t, len(storetest.Must(s.HeldBlobs(a.t.Context(), core.BlobID{}, 9))) == 1, want)
 		expect.Equal(a.t, s.PutBlob(a.t.Context(), photoBytes) == nil, want)
-		expect.Len(a.t, sure(s.MissingBlobs(a.t.Context(), 9)), 0)
+		expect.Len(a.t, storetest.Must(s.MissingBlobs(a.t.Context(), 9)), 0)
 	}
 }
 
@@ -98,7 +99,7 @@ var unusedPhotos = map[string]func(*album){
 		a.shared(true)
 	},
 	"another listing keeps it": func(a *album) {
-		other := live(a.t, a.founder, a.c, 0)
+		other := storetest.AddRoom(a.t, a.founder, a.c, 0)
 		a.do(a.founder, a.add(other))
 		a.do(a.host, amend.ErasePerson{})
 		a.wait(48 * time.Hour)
@@ -109,7 +110,7 @@ var unusedPhotos = map[string]func(*album){
 	},
 	"a photo that was never saved in a listing goes": func(a *album) {
 		unsaved := []byte("the pixels of a cellar that was never listed")
-		sure(a.host.PutPhoto(a.t.Context(), unsaved))
+		storetest.Must(a.host.PutPhoto(a.t.Context(), unsaved))
 		a.wait(59 * time.Minute)
 		expect.NotEqual(a.t, remains(a.t, a.dirs[1], unsaved[10:]), "")
 		a.wait(time.Minute)
@@ -117,10 +118,10 @@ var unusedPhotos = map[string]func(*album){
 		a.onDisks(true, true)
 	},
 	"erasing the host deletes it at once": func(a *album) {
-		a.do(a.founder, amend.ErasePerson{Person: sure(a.host.Me(a.t.Context())).Person})
+		a.do(a.founder, amend.ErasePerson{Person: storetest.Must(a.host.Me(a.t.Context())).Person})
 		a.onDisks(false, false)
 		a.shared(false)
-		expect.Len(a.t, sure(a.founder.RoomDetail(a.t.Context(), a.room)).Photos, 0)
+		expect.Len(a.t, storetest.Must(a.founder.RoomDetail(a.t.Context(), a.room)).Photos, 0)
 	},
 	"a retired listing keeps it until its details are erased": func(a *album) {
 		a.do(a.host, bookings.MoveRoom{Room: a.room, To: core.RoomRetired})

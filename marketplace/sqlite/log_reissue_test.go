@@ -14,12 +14,13 @@ import (
 	"settle.example/settle/marketplace/query"
 	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite"
+	"settle.example/settle/marketplace/sqlite/storetest"
 	"settle.example/settle/marketplace/volunteers"
 	"settle.example/settle/sync/oplog"
 )
 
 // twins closes a store and opens its folder and a copy of it; shared is how much of its log both have.
-func twins(t *testing.T, s *sqlite.Store, dir string, c *clock) (one, two *sqlite.Store, shared uint64) {
+func twins(t *testing.T, s *sqlite.Store, dir string, c *storetest.Clock) (one, two *sqlite.Store, shared uint64) {
 	t.Helper()
 	shared = ownLength(t, s)
 	if err := s.Close(); err != nil {
@@ -34,7 +35,7 @@ func twins(t *testing.T, s *sqlite.Store, dir string, c *clock) (one, two *sqlit
 		if err != nil {
 			t.Fatal(err)
 		}
-		t.Cleanup(closing(t, s))
+		t.Cleanup(storetest.Closing(t, s))
 		return s
 	}
 	return open(dir), open(twin), shared
@@ -86,28 +87,28 @@ func ownLength(t *testing.T, s *sqlite.Store) uint64 {
 // no entry is lost.
 func TestCopiesGoOnUnderTheirOwnNames(t *testing.T) {
 	ctx := context.Background()
-	founder, c := found(t)
+	founder, c := storetest.Found(t)
 	dir := t.TempDir()
-	host := invite(t, founder, c, dir, "Siân Rees", "RA2", core.RoleHost)
-	even(t, founder, host)
-	room := live(t, host, c, 0)
-	even(t, founder, host)
-	today := core.DateOf(c.now)
+	host := storetest.Invite(t, founder, c, dir, "Siân Rees", "RA2", core.RoleHost)
+	storetest.Exchange(t, founder, host)
+	room := storetest.AddRoom(t, host, c, 0)
+	storetest.Exchange(t, founder, host)
+	today := core.DateOf(c.Time)
 	dates := core.Range{From: today + 40, To: today + 50}
 	var asked [2]core.ID
 	for i := range asked {
-		asked[i] = do(t, founder, bookings.RequestBooking{Room: room, Arrivals: []core.ID{theArrival(t, founder, c, "RA2")}, Dates: dates}).Began[0]
+		asked[i] = storetest.Do(t, founder, bookings.RequestBooking{Room: room, Arrivals: []core.ID{storetest.AddArrival(t, founder, c, "RA2")}, Dates: dates}).Began[0]
 	}
-	even(t, founder, host)
+	storetest.Exchange(t, founder, host)
 	one, two, shared := twins(t, host, dir, c)
 	for i, s := range []*sqlite.Store{one, two} {
-		c.now = c.now.Add(time.Minute)
-		do(t, s, bookings.AcceptBooking{Booking: asked[i]})
-		do(t, s, bookings.WriteLetter{About: asked[i], Text: []string{"From the first", "From the second"}[i]})
-		own := live(t, s, c, 1)
-		do(t, s, rooms.PriceRoom{Room: own, Week: 10000 + core.Pence(i)})
+		c.Time = c.Time.Add(time.Minute)
+		storetest.Do(t, s, bookings.AcceptBooking{Booking: asked[i]})
+		storetest.Do(t, s, bookings.WriteLetter{About: asked[i], Text: []string{"From the first", "From the second"}[i]})
+		own := storetest.AddRoom(t, s, c, 1)
+		storetest.Do(t, s, rooms.PriceRoom{Room: own, Week: 10000 + core.Pence(i)})
 	}
-	c.now = c.now.Add(100 * time.Hour) // past every deadline: reissued entries keep their time
+	c.Time = c.Time.Add(100 * time.Hour) // past every deadline: reissued entries keep their time
 	everywhere(t, one, two, shared, founder)
 	for _, s := range []*sqlite.Store{one, two} {
 		if due, err := s.RenewalDue(ctx); err != nil || due != sqlite.RenewalForked {
@@ -124,10 +125,10 @@ func TestCopiesGoOnUnderTheirOwnNames(t *testing.T) {
 		expect.Equal(t, done.Device, s.Device())
 	}
 	for range 2 {
-		even(t, founder, one)
-		even(t, founder, two)
+		storetest.Exchange(t, founder, one)
+		storetest.Exchange(t, founder, two)
 	}
-	even(t, one, founder)
+	storetest.Exchange(t, one, founder)
 	if one.Device() == two.Device() {
 		t.Fatal("they still have one name")
 	}
@@ -149,12 +150,12 @@ func TestCopiesGoOnUnderTheirOwnNames(t *testing.T) {
 	if states[core.StateAccepted] != 1 || states[core.StateConflict] != 1 {
 		t.Errorf("of two guests for one bed: %v", states)
 	}
-	theRooms, err := founder.Rooms(ctx, rooms.RoomFilter{})
-	if err != nil || len(theRooms) != 3 {
-		t.Fatalf("%d rooms (%v)", len(theRooms), err)
+	listings, err := founder.Rooms(ctx, rooms.RoomFilter{})
+	if err != nil || len(listings) != 3 {
+		t.Fatalf("%d rooms (%v)", len(listings), err)
 	}
 	for _, want := range []core.Pence{10000, 10001} {
-		if !slices.ContainsFunc(theRooms, func(r rooms.RoomRow) bool { return r.Week == want && r.State == core.RoomLive }) {
+		if !slices.ContainsFunc(listings, func(r rooms.RoomRow) bool { return r.Week == want && r.State == core.RoomLive }) {
 			t.Errorf("no live room costs %v", want)
 		}
 	}
@@ -176,29 +177,29 @@ func TestCopiesGoOnUnderTheirOwnNames(t *testing.T) {
 			t.Errorf("%s: %q (%v)", name, r.Problems, err)
 		}
 	}
-	do(t, one, pair())
-	do(t, two, pair())
-	even(t, founder, one)
-	even(t, founder, two)
+	storetest.Do(t, one, pair())
+	storetest.Do(t, two, pair())
+	storetest.Exchange(t, founder, one)
+	storetest.Exchange(t, founder, two)
 }
 
 // TestALetterKeepsItsReaders has a copied computer write a concern about a booking to its own trust. Written again it is not
 // for the other side of the booking, and the writer still has it.
 func TestALetterKeepsItsReaders(t *testing.T) {
-	founder, c := found(t)
+	founder, c := storetest.Found(t)
 	dir := t.TempDir()
-	host := invite(t, founder, c, dir, "Siân Rees", "RA2", core.RoleHost)
-	lead := invite(t, founder, c, t.TempDir(), "Tom Price", "RXX", core.RoleLead)
-	even(t, founder, host)
-	room := live(t, host, c, 0)
-	even(t, founder, host)
-	even(t, founder, lead)
-	today := core.DateOf(c.now)
-	booking := do(t, lead, bookings.RequestBooking{
-		Room: room, Arrivals: []core.ID{theArrival(t, lead, c, "RXX")}, Dates: core.Range{From: today + 40, To: today + 50},
+	host := storetest.Invite(t, founder, c, dir, "Siân Rees", "RA2", core.RoleHost)
+	lead := storetest.Invite(t, founder, c, t.TempDir(), "Tom Price", "RXX", core.RoleLead)
+	storetest.Exchange(t, founder, host)
+	room := storetest.AddRoom(t, host, c, 0)
+	storetest.Exchange(t, founder, host)
+	storetest.Exchange(t, founder, lead)
+	today := core.DateOf(c.Time)
+	booking := storetest.Do(t, lead, bookings.RequestBooking{
+		Room: room, Arrivals: []core.ID{storetest.AddArrival(t, lead, c, "RXX")}, Dates: core.Range{From: today + 40, To: today + 50},
 	}).Began[0]
-	even(t, founder, lead)
-	even(t, founder, host)
+	storetest.Exchange(t, founder, lead)
+	storetest.Exchange(t, founder, host)
 	one, two, shared := twins(t, host, dir, c)
 	letter := func(kind string, to ...core.Audience) drafts {
 		return drafts{{Fact: &core.LetterWritten{}, Private: core.Private{Seal: []core.Seal{{
@@ -208,15 +209,15 @@ func TestALetterKeepsItsReaders(t *testing.T) {
 			},
 		}}}}}
 	}
-	do(t, one, letter("concern", core.Audience{Ring: core.RingLeads, Org: "RA2"}))
-	do(t, two, pair())
+	storetest.Do(t, one, letter("concern", core.Audience{Ring: core.RingLeads, Org: "RA2"}))
+	storetest.Do(t, two, pair())
 	everywhere(t, one, two, shared, founder, lead)
 	before := sqlite.EntriesOf(t, one)
 	done := reissued(t, one)
 	expect.Equal(t, done.Left, 1)
 	expect.Equal(t, done.Entries, 0)
-	even(t, founder, one)
-	even(t, founder, lead)
+	storetest.Exchange(t, founder, one)
+	storetest.Exchange(t, founder, lead)
 	const kind = "letter.written"
 	for name, s := range map[string]*sqlite.Store{"lead": lead, "founder": founder} {
 		if slices.Contains(sqlite.OpenedWith(t, s, one, before), kind) {
@@ -233,23 +234,23 @@ func TestALetterKeepsItsReaders(t *testing.T) {
 // must have the current time, or they would precede their dependencies.
 func TestNothingWaitsAfterACopy(t *testing.T) {
 	ctx := context.Background()
-	founder, c := found(t)
+	founder, c := storetest.Found(t)
 	dir := t.TempDir()
-	host := invite(t, founder, c, dir, "Siân Rees", "RA2", core.RoleHost)
-	even(t, founder, host)
+	host := storetest.Invite(t, founder, c, dir, "Siân Rees", "RA2", core.RoleHost)
+	storetest.Exchange(t, founder, host)
 	one, two, shared := twins(t, host, dir, c)
 	for i, s := range []*sqlite.Store{one, two} {
-		c.now = c.now.Add(time.Minute)
-		do(t, s, rooms.AddHome{LodgerLimit: 1 + i, Address: "1 Mill Lane"})
+		c.Time = c.Time.Add(time.Minute)
+		storetest.Do(t, s, rooms.AddHome{LodgerLimit: 1 + i, Address: "1 Mill Lane"})
 	}
-	c.now = c.now.Add(time.Hour)
+	c.Time = c.Time.Add(time.Hour)
 	everywhere(t, one, two, shared, founder)
 	reissued(t, one)
-	even(t, founder, one)
-	even(t, founder, two)
+	storetest.Exchange(t, founder, one)
+	storetest.Exchange(t, founder, two)
 	reissued(t, two)
-	even(t, founder, two)
-	even(t, founder, one)
+	storetest.Exchange(t, founder, two)
+	storetest.Exchange(t, founder, one)
 	for name, s := range map[string]*sqlite.Store{"founder": founder, "one": one, "two": two} {
 		aside, err := s.Audit(ctx)
 		expect.NoError(t, err, name)
@@ -267,17 +268,17 @@ func TestNothingWaitsAfterACopy(t *testing.T) {
 // TestANewKeyBeforeTheProof has one copy switch keys before the fork is proven. Its entries under the old key survive
 // when the proof truncates that log, whichever key it has by then.
 func TestANewKeyBeforeTheProof(t *testing.T) {
-	founder, c := found(t)
+	founder, c := storetest.Found(t)
 	dir := t.TempDir()
-	host := invite(t, founder, c, dir, "Siân Rees", "RA2", core.RoleHost)
-	even(t, founder, host)
-	live(t, host, c, 0)
-	even(t, founder, host)
+	host := storetest.Invite(t, founder, c, dir, "Siân Rees", "RA2", core.RoleHost)
+	storetest.Exchange(t, founder, host)
+	storetest.AddRoom(t, host, c, 0)
+	storetest.Exchange(t, founder, host)
 	old := oplog.DeviceID(host.Device())
 	one, two, shared := twins(t, host, dir, c)
 	for i, s := range []*sqlite.Store{one, two} {
-		c.now = c.now.Add(time.Minute)
-		do(t, s, rooms.PriceRoom{Room: live(t, s, c, 1), Week: 10000 + core.Pence(i)})
+		c.Time = c.Time.Add(time.Minute)
+		storetest.Do(t, s, rooms.PriceRoom{Room: storetest.AddRoom(t, s, c, 1), Week: 10000 + core.Pence(i)})
 	}
 	a, b := tailOf(t, one, old, shared), tailOf(t, two, old, shared)
 	for range 2 { // and another after that
@@ -285,7 +286,7 @@ func TestANewKeyBeforeTheProof(t *testing.T) {
 		expect.Equal(t, done.Entries, 0)
 		expect.Equal(t, done.Cut, 0)
 	}
-	do(t, two, pair())
+	storetest.Do(t, two, pair())
 	for _, s := range []*sqlite.Store{founder, one, two, two} {
 		if _, _, err := s.Fork(t.Context(), a, b); err != nil {
 			t.Fatal(err)
@@ -293,15 +294,15 @@ func TestANewKeyBeforeTheProof(t *testing.T) {
 	}
 	reissued(t, one)
 	for range 2 {
-		even(t, founder, one)
-		even(t, founder, two)
+		storetest.Exchange(t, founder, one)
+		storetest.Exchange(t, founder, two)
 	}
-	theRooms, err := founder.Rooms(t.Context(), rooms.RoomFilter{})
-	if err != nil || len(theRooms) != 3 {
-		t.Fatalf("%d rooms (%v)", len(theRooms), err)
+	listings, err := founder.Rooms(t.Context(), rooms.RoomFilter{})
+	if err != nil || len(listings) != 3 {
+		t.Fatalf("%d rooms (%v)", len(listings), err)
 	}
 	for _, want := range []core.Pence{10000, 10001} {
-		if !slices.ContainsFunc(theRooms, func(r rooms.RoomRow) bool { return r.Week == want && r.State == core.RoomLive }) {
+		if !slices.ContainsFunc(listings, func(r rooms.RoomRow) bool { return r.Week == want && r.State == core.RoomLive }) {
 			t.Errorf("no live room costs %v", want)
 		}
 	}
@@ -330,19 +331,19 @@ func TestTwoNewKeysOffline(t *testing.T) {
 		met  bool // others, between the two
 	}{{"nobody met", false}, {"others met", true}} {
 		t.Run(c.name, func(t *testing.T) {
-			founder, at := found(t)
-			host := invite(t, founder, at, t.TempDir(), "Siân Rees", "RA2", core.RoleHost)
-			even(t, founder, host)
+			founder, at := storetest.Found(t)
+			host := storetest.Invite(t, founder, at, t.TempDir(), "Siân Rees", "RA2", core.RoleHost)
+			storetest.Exchange(t, founder, host)
 			known := host.Device()
 			reissued(t, host)
 			if c.met {
 				known = host.Device()
-				even(t, founder, host)
-				if err := host.SaveAddresses(ctx, []sqlite.Address{{Device: oplog.DeviceID(founder.Device()), Address: "10.1.2.3:7946", At: at.now.Add(time.Minute)}}); err != nil {
+				storetest.Exchange(t, founder, host)
+				if err := host.SaveAddresses(ctx, []sqlite.Address{{Device: oplog.DeviceID(founder.Device()), Address: "10.1.2.3:7946", At: at.Time.Add(time.Minute)}}); err != nil {
 					t.Fatal(err)
 				}
 			}
-			at.now = at.now.Add(time.Hour)
+			at.Time = at.Time.Add(time.Hour)
 			for range 2 {
 				reissued(t, host)
 			}
@@ -355,11 +356,11 @@ func TestTwoNewKeysOffline(t *testing.T) {
 			}) {
 				t.Errorf("it is named by another than the last that is known (%v)", err)
 			}
-			even(t, founder, host)
-			if digest(t, founder) != digest(t, host) {
+			storetest.Exchange(t, founder, host)
+			if storetest.Digest(t, founder) != storetest.Digest(t, host) {
 				t.Error("they differ")
 			}
-			do(t, host, rooms.AddHome{LodgerLimit: 1, Address: "1 Mill Lane"})
+			storetest.Do(t, host, rooms.AddHome{LodgerLimit: 1, Address: "1 Mill Lane"})
 		})
 	}
 }
@@ -368,18 +369,18 @@ func TestTwoNewKeysOffline(t *testing.T) {
 // key that it dates before that.
 func TestAStolenKeyGoesOnUnderNoOther(t *testing.T) {
 	ctx := context.Background()
-	founder, c := found(t)
+	founder, c := storetest.Found(t)
 	dir := t.TempDir()
-	host := invite(t, founder, c, dir, "Siân Rees", "RA2", core.RoleRegistrar)
-	even(t, founder, host)
+	host := storetest.Invite(t, founder, c, dir, "Siân Rees", "RA2", core.RoleRegistrar)
+	storetest.Exchange(t, founder, host)
 	lost := host.Device()
-	theirs := &clock{now: c.now}
+	theirs := &storetest.Clock{Time: c.Time}
 	_, thief, _ := twins(t, host, dir, theirs)
-	c.now = c.now.Add(2 * time.Hour)
-	do(t, founder, members.RevokeDevice{Device: lost, Reason: core.ReasonLost})
+	c.Time = c.Time.Add(2 * time.Hour)
+	storetest.Do(t, founder, members.RevokeDevice{Device: lost, Reason: core.ReasonLost})
 	reissued(t, thief)
-	do(t, thief, members.InvitePerson{Name: "A friend", Org: "RA2", Roles: core.RoleRegistrar})
-	even(t, founder, thief)
+	storetest.Do(t, thief, members.InvitePerson{Name: "A friend", Org: "RA2", Roles: core.RoleRegistrar})
+	storetest.Exchange(t, founder, thief)
 	for name, s := range map[string]*sqlite.Store{"founder": founder, "thief": thief} {
 		if got, err := s.Admission(ctx, oplog.DeviceID(thief.Device())); err != nil || got != sqlite.AdmissionRevoked {
 			t.Errorf("at the %s the thief's new key stands at %v (%v)", name, got, err)
@@ -389,11 +390,11 @@ func TestAStolenKeyGoesOnUnderNoOther(t *testing.T) {
 			t.Errorf("at the %s the thief invited a friend (%v)", name, err)
 		}
 	}
-	if digest(t, founder) != digest(t, thief) {
+	if storetest.Digest(t, founder) != storetest.Digest(t, thief) {
 		t.Error("they differ")
 	}
-	do(t, founder, members.ChooseInvitee{Device: thief.Device()}) // it was no thief
-	even(t, founder, thief)
+	storetest.Do(t, founder, members.ChooseInvitee{Device: thief.Device()}) // it was no thief
+	storetest.Exchange(t, founder, thief)
 	if _, err := thief.Do(ctx, rooms.AddHome{LodgerLimit: 1, Address: "1 Mill Lane"}); err != nil {
 		t.Errorf("upheld, it may not write: %v", err)
 	}
@@ -403,19 +404,19 @@ func TestAStolenKeyGoesOnUnderNoOther(t *testing.T) {
 // where they always did, and no more than they offered.
 func TestRenewKeepsTheOffers(t *testing.T) {
 	ctx := context.Background()
-	s, c := found(t)
-	offer := do(t, s, volunteers.MakeOffer{Facts: core.OfferFacts{Kind: core.OfferBuddy, Capacity: 2}}).Began[0]
+	s, c := storetest.Found(t)
+	offer := storetest.Do(t, s, volunteers.MakeOffer{Facts: core.OfferFacts{Kind: core.OfferBuddy, Capacity: 2}}).Began[0]
 	ask := func() core.ID {
-		return do(t, s, volunteers.AskVolunteer{Offer: offer, Arrival: theArrival(t, s, c, "RA2")}).Began[0]
+		return storetest.Do(t, s, volunteers.AskVolunteer{Offer: offer, Arrival: storetest.AddArrival(t, s, c, "RA2")}).Began[0]
 	}
-	do(t, s, volunteers.AnswerPairing{Pairing: ask(), Accept: true})
+	storetest.Do(t, s, volunteers.AnswerPairing{Pairing: ask(), Accept: true})
 	for range 2 {
 		done := reissued(t, s)
 		expect.Equal(t, done.Offers, 1)
 		expect.Equal(t, done.Rooms, 0)
 	}
 	second := ask()
-	do(t, s, volunteers.AnswerPairing{Pairing: second, Accept: true})
+	storetest.Do(t, s, volunteers.AnswerPairing{Pairing: second, Accept: true})
 	d, err := s.OfferDetail(ctx, offer)
 	expect.NoError(t, err)
 	expect.Equal(t, d.Epoch, 3)
@@ -431,20 +432,20 @@ func TestRenewKeepsTheOffers(t *testing.T) {
 // accepted and the other is answered.
 func TestCopiesKeepAnOffer(t *testing.T) {
 	ctx := context.Background()
-	founder, c := found(t)
+	founder, c := storetest.Found(t)
 	dir := t.TempDir()
-	host := invite(t, founder, c, dir, "Siân Rees", "RA2", core.RoleVolunteer)
-	even(t, founder, host)
-	offer := do(t, host, volunteers.MakeOffer{Facts: core.OfferFacts{Kind: core.OfferBuddy, Capacity: 1}}).Began[0]
-	even(t, founder, host)
+	host := storetest.Invite(t, founder, c, dir, "Siân Rees", "RA2", core.RoleVolunteer)
+	storetest.Exchange(t, founder, host)
+	offer := storetest.Do(t, host, volunteers.MakeOffer{Facts: core.OfferFacts{Kind: core.OfferBuddy, Capacity: 1}}).Began[0]
+	storetest.Exchange(t, founder, host)
 	var asked []core.ID
 	for range 2 {
-		asked = append(asked, do(t, founder, volunteers.AskVolunteer{Offer: offer, Arrival: theArrival(t, founder, c, "RA2")}).Began[0])
+		asked = append(asked, storetest.Do(t, founder, volunteers.AskVolunteer{Offer: offer, Arrival: storetest.AddArrival(t, founder, c, "RA2")}).Began[0])
 	}
-	even(t, founder, host)
+	storetest.Exchange(t, founder, host)
 	one, two, shared := twins(t, host, dir, c)
-	do(t, one, volunteers.AnswerPairing{Pairing: asked[0], Accept: true})
-	do(t, two, volunteers.AnswerPairing{Pairing: asked[1], Accept: true})
+	storetest.Do(t, one, volunteers.AnswerPairing{Pairing: asked[0], Accept: true})
+	storetest.Do(t, two, volunteers.AnswerPairing{Pairing: asked[1], Accept: true})
 	everywhere(t, one, two, shared, founder, one, two)
 	for _, s := range []*sqlite.Store{one, two} {
 		done := reissued(t, s)
@@ -453,10 +454,10 @@ func TestCopiesKeepAnOffer(t *testing.T) {
 		expect.Equal(t, done.Left, 0)
 	}
 	for range 2 {
-		even(t, founder, one)
-		even(t, founder, two)
+		storetest.Exchange(t, founder, one)
+		storetest.Exchange(t, founder, two)
 	}
-	even(t, founder, one)
+	storetest.Exchange(t, founder, one)
 
 	states := map[core.PairingState]int{}
 	d, err := founder.OfferDetail(ctx, offer)
@@ -467,7 +468,7 @@ func TestCopiesKeepAnOffer(t *testing.T) {
 		t.Errorf("they stand at %v (%v)", states, err)
 	}
 	for _, s := range []*sqlite.Store{one, two} {
-		if digest(t, s) != digest(t, founder) {
+		if storetest.Digest(t, s) != storetest.Digest(t, founder) {
 			t.Error("they differ")
 		}
 	}
@@ -476,15 +477,15 @@ func TestCopiesKeepAnOffer(t *testing.T) {
 // TestRenewKeepsTheCalendars goes on under a new identity without a fork: the rooms' calendars go along.
 func TestRenewKeepsTheCalendars(t *testing.T) {
 	ctx := context.Background()
-	s, c := found(t)
-	room := live(t, s, c, 0)
-	id := do(t, s, bookings.RequestBooking{
-		Room: room, Arrivals: []core.ID{theArrival(t, s, c, "RA2")}, Dates: core.Range{From: core.DateOf(c.now) + 40, To: core.DateOf(c.now) + 50},
+	s, c := storetest.Found(t)
+	room := storetest.AddRoom(t, s, c, 0)
+	id := storetest.Do(t, s, bookings.RequestBooking{
+		Room: room, Arrivals: []core.ID{storetest.AddArrival(t, s, c, "RA2")}, Dates: core.Range{From: core.DateOf(c.Time) + 40, To: core.DateOf(c.Time) + 50},
 	}).Began[0]
 	done := reissued(t, s)
 	expect.Equal(t, done.Rooms, 1)
 	expect.Equal(t, done.Entries, 0)
-	do(t, s, bookings.AcceptBooking{Booking: id})
+	storetest.Do(t, s, bookings.AcceptBooking{Booking: id})
 	if d, err := s.BookingDetail(ctx, id); err != nil || d.Fold.State != core.StateAccepted || !d.KeptHere {
 		t.Errorf("accepted it is %v (%v)", d.Fold.State, err)
 	}
@@ -493,20 +494,20 @@ func TestRenewKeepsTheCalendars(t *testing.T) {
 // TestRenewKeepsACalendarThatWaits goes on under a new identity where a calendar was given to this computer and what its
 // lost keeper promised has not come: it goes along, and waits on.
 func TestRenewKeepsACalendarThatWaits(t *testing.T) {
-	founder, c := found(t)
-	host := invite(t, founder, c, t.TempDir(), "Siân Rees", "RA2", core.RoleHost)
-	node := invite(t, founder, c, t.TempDir(), "The node", "RA2", core.RoleLead)
-	even(t, founder, host)
-	even(t, founder, node)
-	room := live(t, host, c, 0)
-	dates := core.Range{From: core.DateOf(c.now) + 40, To: core.DateOf(c.now) + 50}
-	even(t, founder, host)
-	even(t, founder, node)
-	asked := do(t, founder, bookings.RequestBooking{Room: room, Arrivals: []core.ID{theArrival(t, founder, c, "RA2")}, Dates: dates}).Began[0]
-	even(t, founder, host)
-	do(t, host, bookings.AcceptBooking{Booking: asked})
-	even(t, founder, host)
-	do(t, founder, rooms.TakeKeeper{Room: room, To: node.Device()})
+	founder, c := storetest.Found(t)
+	host := storetest.Invite(t, founder, c, t.TempDir(), "Siân Rees", "RA2", core.RoleHost)
+	node := storetest.Invite(t, founder, c, t.TempDir(), "The node", "RA2", core.RoleLead)
+	storetest.Exchange(t, founder, host)
+	storetest.Exchange(t, founder, node)
+	room := storetest.AddRoom(t, host, c, 0)
+	dates := core.Range{From: core.DateOf(c.Time) + 40, To: core.DateOf(c.Time) + 50}
+	storetest.Exchange(t, founder, host)
+	storetest.Exchange(t, founder, node)
+	asked := storetest.Do(t, founder, bookings.RequestBooking{Room: room, Arrivals: []core.ID{storetest.AddArrival(t, founder, c, "RA2")}, Dates: dates}).Began[0]
+	storetest.Exchange(t, founder, host)
+	storetest.Do(t, host, bookings.AcceptBooking{Booking: asked})
+	storetest.Exchange(t, founder, host)
+	storetest.Do(t, founder, rooms.TakeKeeper{Room: room, To: node.Device()})
 	length := ownLength(t, founder)
 	for from := uint64(1); from <= length; {
 		run, err := runFrom(t.Context(), founder, oplog.DeviceID(founder.Device()), from)
@@ -523,9 +524,9 @@ func TestRenewKeepsACalendarThatWaits(t *testing.T) {
 	if n := ownLength(t, node); n != 2 { // that it joins, and that it keeps the room
 		t.Errorf("it wrote %d entries, and %d before", n, before)
 	}
-	even(t, founder, host)
-	even(t, founder, node)
-	even(t, founder, host)
+	storetest.Exchange(t, founder, host)
+	storetest.Exchange(t, founder, node)
+	storetest.Exchange(t, founder, host)
 	for name, s := range map[string]*sqlite.Store{"founder": founder, "host": host, "node": node} {
 		b, err := s.BookingDetail(t.Context(), asked)
 		if err != nil || b.State != core.StateAccepted || b.Fold.Held != dates || b.KeptHere != (s == node) {
@@ -539,13 +540,13 @@ func TestRenewKeepsACalendarThatWaits(t *testing.T) {
 
 func TestAnotherMachineNeedsAnotherKey(t *testing.T) {
 	ctx := context.Background()
-	dir, c := t.TempDir(), &clock{now: time.Now()}
-	f := founding(c.now)
+	dir, c := t.TempDir(), &storetest.Clock{Time: time.Now()}
+	f := storetest.Founding(c.Time)
 	s, err := sqlite.Found(ctx, dir, f, sqlite.Options{Now: c.Now, MachineID: "first"})
 	if err != nil {
 		t.Fatal(err)
 	}
-	do(t, s, pair())
+	storetest.Do(t, s, pair())
 	open := func(machine string) *sqlite.Store {
 		t.Helper()
 		if err := s.Close(); err != nil {
@@ -558,9 +559,9 @@ func TestAnotherMachineNeedsAnotherKey(t *testing.T) {
 		return s
 	}
 	s = open("first")
-	do(t, s, pair())
+	storetest.Do(t, s, pair())
 	s = open("") // a machine that cannot tell
-	do(t, s, pair())
+	storetest.Do(t, s, pair())
 	s = open("second")
 	if due, err := s.RenewalDue(ctx); err != nil || due != sqlite.RenewalMoved {
 		t.Fatalf("on another machine %v is due (%v)", due, err)
@@ -571,12 +572,12 @@ func TestAnotherMachineNeedsAnotherKey(t *testing.T) {
 	}
 	wantSentence(t, func() error { _, err := s.Do(ctx, pair()); return err }())
 	reissued(t, s)
-	do(t, s, pair())
+	storetest.Do(t, s, pair())
 	if s.Device() == before {
 		t.Error("it goes by the old name")
 	}
 	s = open("second")
-	do(t, s, pair())
+	storetest.Do(t, s, pair())
 	s = open("first")
 	if due, err := s.RenewalDue(ctx); err != nil || due != sqlite.RenewalMoved {
 		t.Errorf("back on the first machine %v is due (%v)", due, err)

@@ -16,6 +16,7 @@ import (
 	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite"
+	"settle.example/settle/marketplace/sqlite/storetest"
 	"settle.example/settle/marketplace/volunteers"
 	"settle.example/settle/sync/oplog"
 )
@@ -41,7 +42,7 @@ func everything(t testing.TB, s *sqlite.Store) []oplog.Range {
 
 func TestReadRunsBringsTheEarliestFirst(t *testing.T) {
 	l := newLogs(t, t.TempDir(), false)
-	theHistory(l.world, rand.New(rand.NewPCG(3, 3)), 60)
+	playOfflineHistory(l.world, rand.New(rand.NewPCG(3, 3)), 60)
 	random := rand.New(rand.NewPCG(1, 1))
 	s, ctx := l.follow(t, t.TempDir(), true), context.Background()
 	fill(t, s, random, l.runs(random, false))
@@ -81,14 +82,14 @@ func TestReadRunsBringsTheEarliestFirst(t *testing.T) {
 			t.Fatal("it never ends")
 		}
 	}
-	if digest(t, s) != digest(t, other) || !slices.Equal(heads(t, s), heads(t, other)) {
+	if storetest.Digest(t, s) != storetest.Digest(t, other) || !slices.Equal(heads(t, s), heads(t, other)) {
 		t.Error("what was read and taken in is not the same")
 	}
 }
 
 func TestHeadsNameTheHashAtTheEnd(t *testing.T) {
-	s, _ := found(t)
-	do(t, s, pair())
+	s, _ := storetest.Found(t)
+	storetest.Do(t, s, pair())
 	all := heads(t, s)
 	expect.Len(t, all, 1)
 	expect.Equal(t, all[0].Seq, length(t, s))
@@ -104,9 +105,9 @@ func TestHeadsNameTheHashAtTheEnd(t *testing.T) {
 }
 
 func TestAdmission(t *testing.T) {
-	s, c := found(t)
+	s, c := storetest.Found(t)
 	ctx := context.Background()
-	lead := invite(t, s, c, t.TempDir(), "Tom Price", "RA2", core.RoleLead)
+	lead := storetest.Invite(t, s, c, t.TempDir(), "Tom Price", "RA2", core.RoleLead)
 	ask := func(at *sqlite.Store, id core.DeviceID) sqlite.Admission {
 		t.Helper()
 		a, err := at.Admission(ctx, oplog.DeviceID(id))
@@ -120,7 +121,7 @@ func TestAdmission(t *testing.T) {
 	}
 	var told []core.Change
 	cancel := s.Subscribe(func(c core.Change) { told = append(told, c) })
-	even(t, s, lead)
+	storetest.Exchange(t, s, lead)
 	cancel()
 	if !slices.ContainsFunc(told, core.Change.Members) {
 		t.Error("nobody was told that members changed")
@@ -132,8 +133,8 @@ func TestAdmission(t *testing.T) {
 		t.Errorf("%d recipients (%v)", len(to), err)
 	}
 	var system core.ID
-	do(t, s, looking(func(v command.View) error { system = v.System().ID; return nil }))
-	do(t, s, drafts{{Subject: system, Fact: &core.MemberRevoked{Device: lead.Device(), LastGood: 1}}})
+	storetest.Do(t, s, looking(func(v command.View) error { system = v.System().ID; return nil }))
+	storetest.Do(t, s, drafts{{Subject: system, Fact: &core.MemberRevoked{Device: lead.Device(), LastGood: 1}}})
 	if got := ask(s, lead.Device()); got != sqlite.AdmissionRevoked {
 		t.Errorf("revoked the lead is %v", got)
 	}
@@ -144,13 +145,13 @@ func TestAdmission(t *testing.T) {
 
 func TestOwedPartsComeLater(t *testing.T) {
 	ctx := context.Background()
-	s, c := found(t)
-	key := do(t, s, volunteers.MakeOffer{Facts: core.OfferFacts{Kind: core.OfferTour, Capacity: 1}, Title: "A walk", Note: "Round the lake"}).Refs[0]
+	s, c := storetest.Found(t)
+	key := storetest.Do(t, s, volunteers.MakeOffer{Facts: core.OfferFacts{Kind: core.OfferTour, Capacity: 1}, Title: "A walk", Note: "Round the lake"}).Refs[0]
 	bare, err := sqlite.Follow(ctx, t.TempDir(), systemOf(t, s), true, sqlite.Options{Now: c.Now})
 	if err != nil {
 		t.Fatal(err)
 	}
-	t.Cleanup(closing(t, bare))
+	t.Cleanup(storetest.Closing(t, bare))
 	runs, err := s.ReadRuns(ctx, everything(t, s), 1<<20)
 	if err != nil {
 		t.Fatal(err)
@@ -213,30 +214,30 @@ func TestOwedPartsComeLater(t *testing.T) {
 	if rest, err := bare.Owed(ctx, 9); err != nil || len(rest) != 0 {
 		t.Errorf("still owed: %v (%v)", rest, err)
 	}
-	if report, err := bare.Verify(ctx, nil); err != nil || len(report.Problems) > 0 || digest(t, bare) != digest(t, s) {
+	if report, err := bare.Verify(ctx, nil); err != nil || len(report.Problems) > 0 || storetest.Digest(t, bare) != storetest.Digest(t, s) {
 		t.Errorf("verify: %v %q", err, report.Problems)
 	}
 }
 
 func TestPhotosAreMissingUntilTheyCome(t *testing.T) {
 	ctx := context.Background()
-	s, c := found(t)
+	s, c := storetest.Found(t)
 	photo := []byte("not a real photo, but bytes with a hash")
 	id, err := s.PutPhoto(ctx, photo)
 	if err != nil {
 		t.Fatal(err)
 	}
-	room := listed(t, s, do(t, s, rooms.AddHome{LodgerLimit: 2, Address: "1 Mill Lane, Guildford"}).Began[0])
-	do(t, s, rooms.AddPhoto{Room: room, Photo: id, Width: 10, Height: 10, Size: len(photo)})
+	room := listed(t, s, storetest.Do(t, s, rooms.AddHome{LodgerLimit: 2, Address: "1 Mill Lane, Guildford"}).Began[0])
+	storetest.Do(t, s, rooms.AddPhoto{Room: room, Photo: id, Width: 10, Height: 10, Size: len(photo)})
 	other, err := sqlite.Follow(ctx, t.TempDir(), systemOf(t, s), true, sqlite.Options{Now: c.Now})
 	if err != nil {
 		t.Fatal(err)
 	}
-	t.Cleanup(closing(t, other))
+	t.Cleanup(storetest.Closing(t, other))
 	if err := other.PutBlob(ctx, photo); !errors.Is(err, core.ErrRefused) {
 		t.Errorf("a photo that no room shows: %v", err)
 	}
-	carry(t, s, other)
+	storetest.Carry(t, s, other)
 	missing, err := other.MissingBlobs(ctx, 5)
 	if err != nil || !slices.Equal(missing, []core.BlobID{id}) {
 		t.Fatalf("missing are %v (%v)", missing, err)
@@ -254,13 +255,13 @@ func TestPhotosAreMissingUntilTheyCome(t *testing.T) {
 	if missing, err := other.MissingBlobs(ctx, 5); err != nil || len(missing) != 0 {
 		t.Errorf("still missing: %v (%v)", missing, err)
 	}
-	do(t, s, rooms.RemovePhoto{Room: room, Photo: id})
+	storetest.Do(t, s, rooms.RemovePhoto{Room: room, Photo: id})
 	third, err := sqlite.Follow(ctx, t.TempDir(), systemOf(t, s), true, sqlite.Options{Now: c.Now})
 	if err != nil {
 		t.Fatal(err)
 	}
-	t.Cleanup(closing(t, third))
-	carry(t, s, third)
+	t.Cleanup(storetest.Closing(t, third))
+	storetest.Carry(t, s, third)
 	if missing, err := third.MissingBlobs(ctx, 5); err != nil || len(missing) != 0 {
 		t.Errorf("a removed photo is asked for: %v (%v)", missing, err)
 	}
@@ -268,8 +269,8 @@ func TestPhotosAreMissingUntilTheyCome(t *testing.T) {
 
 func TestAddressesAreReplaced(t *testing.T) {
 	ctx := context.Background()
-	s, c := found(t)
-	node := sqlite.Address{Device: oplog.DeviceID{2}, Address: "node.ra2.example:7946", AlwaysOn: true, At: c.now.UTC().Truncate(time.Second)}
+	s, c := storetest.Found(t)
+	node := sqlite.Address{Device: oplog.DeviceID{2}, Address: "node.ra2.example:7946", AlwaysOn: true, At: c.Time.UTC().Truncate(time.Second)}
 	heard := sqlite.Address{Device: oplog.DeviceID{1}}
 	first := []sqlite.Address{node, {Address: "10.0.0.7:7946"}, heard}
 	for _, all := range [][]sqlite.Address{first, {heard, node}} {
@@ -291,7 +292,7 @@ func TestAddressesAreReplaced(t *testing.T) {
 // A proof that makes no member leaves nothing behind; one that does is stored.
 func TestAdmit(t *testing.T) {
 	ctx := context.Background()
-	s, c := found(t)
+	s, c := storetest.Found(t)
 	inv, err := s.Invite(ctx, members.InvitePerson{Name: "Bram Visser", Org: "RA2", Roles: core.RoleHost})
 	if err != nil {
 		t.Fatal(err)
@@ -300,7 +301,7 @@ func TestAdmit(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	t.Cleanup(closing(t, guest))
+	t.Cleanup(storetest.Closing(t, guest))
 	proof := firstRun(t, guest)
 	forged := *proof
 	forged.Device = oplog.DeviceID{9}
@@ -355,12 +356,12 @@ func TestMovedSinceTellsWhatMoved(t *testing.T) {
 		return m
 	}
 	expect.Len(t, moved(), 0) // nothing moved
-	do(t, founder, rooms.AddHome{LodgerLimit: 1, Address: "9 Mill Lane"})
+	storetest.Do(t, founder, rooms.AddHome{LodgerLimit: 1, Address: "9 Mill Lane"})
 	m := moved()
 	expect.Len(t, m, 1)
 	expect.Equal(t, core.DeviceID(m[0].Device), founder.Device())
 	expect.Equal(t, slices.Contains(heads(t, founder), m[0].Held), true)
-	carry(t, one, founder)
+	storetest.Carry(t, one, founder)
 	device := oplog.DeviceID(one.Device())
 	m = moved()
 	expect.Len(t, m, 1)

@@ -11,12 +11,13 @@ import (
 
 	"settle.example/settle/marketplace/markettest"
 	"settle.example/settle/marketplace/sqlite"
+	"settle.example/settle/marketplace/sqlite/storetest"
 )
 
 // TestWhatRootMakesIsTheOwners works in the folder of another account, as far as this one may: all that it makes there the
 // other can open.
 func TestWhatRootMakesIsTheOwners(t *testing.T) {
-	dir, c := t.TempDir(), &clock{now: markettest.Start}
+	dir, c := t.TempDir(), &storetest.Clock{Time: markettest.Start}
 	owner := os.Getuid()
 	if owner == 0 {
 		owner = 4711
@@ -24,7 +25,7 @@ func TestWhatRootMakesIsTheOwners(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	s := foundIn(t, dir, c)
+	s := storetest.FoundIn(t, dir, c)
 	reissued(t, s)
 	release, ok, err := s.Lock("replication")
 	if err != nil || !ok {
@@ -42,11 +43,11 @@ func TestWhatRootMakesIsTheOwners(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	do(t, again, pair())
+	storetest.Do(t, again, pair())
 	if err := again.Close(); err != nil {
 		t.Fatal(err)
 	}
-	c.now = c.now.Add(1)
+	c.Time = c.Time.Add(1)
 	restore(t, backup, dir, "", c)
 	seen := 0
 	err = filepath.WalkDir(dir, func(path string, e fs.DirEntry, err error) error {

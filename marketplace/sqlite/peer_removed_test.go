@@ -14,6 +14,7 @@ import (
 	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite"
+	"settle.example/settle/marketplace/sqlite/storetest"
 )
 
 func readsToday(t *testing.T, s *sqlite.Store, kind core.TaskKind, want int) []command.Task {
@@ -25,16 +26,6 @@ func readsToday(t *testing.T, s *sqlite.Store, kind core.TaskKind, want int) []c
 	return of
 }
 
-// personAt returns the user of a store.
-func personAt(t *testing.T, s *sqlite.Store) core.ID {
-	t.Helper()
-	me, err := s.Me(t.Context())
-	if err != nil {
-		t.Fatal(err)
-	}
-	return me.Person
-}
-
 func inviteBack(t *testing.T, by, s *sqlite.Store, who members.InvitePerson) {
 	t.Helper()
 	i, err := by.Invite(t.Context(), who)
@@ -44,49 +35,49 @@ func inviteBack(t *testing.T, by, s *sqlite.Store, who members.InvitePerson) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	even(t, by, s)
+	storetest.Exchange(t, by, s)
 }
 
 func TestASecondRegistrarIsAskedForAndCanActAtOnce(t *testing.T) {
-	founder, c := found(t)
-	slow := &clock{now: c.now}
-	second := invite(t, founder, slow, t.TempDir(), "Reg Second", "RA2", core.RoleLead)
-	even(t, founder, second)
+	founder, c := storetest.Found(t)
+	slow := &storetest.Clock{Time: c.Time}
+	second := storetest.Invite(t, founder, slow, t.TempDir(), "Reg Second", "RA2", core.RoleLead)
+	storetest.Exchange(t, founder, second)
 	if err := founder.NoteClock(t.Context(), computer.ClockOff{}); err != nil { // it has been connected
 		t.Fatal(err)
 	}
 	readsToday(t, founder, command.TaskSecondRegistrar, 1)
-	c.now = c.now.Add(time.Hour)
-	do(t, founder, members.ChangeRoles{Person: personAt(t, second), Org: "RA2", Roles: core.RoleRegistrar})
+	c.Time = c.Time.Add(time.Hour)
+	storetest.Do(t, founder, members.ChangeRoles{Person: storetest.PersonAt(t, second), Org: "RA2", Roles: core.RoleRegistrar})
 	readsToday(t, founder, command.TaskSecondRegistrar, 0)
-	even(t, founder, second)
-	do(t, second, members.InvitePerson{Name: "Hal Host", Org: "RA2", Roles: core.RoleHost})
+	storetest.Exchange(t, founder, second)
+	storetest.Do(t, second, members.InvitePerson{Name: "Hal Host", Org: "RA2", Roles: core.RoleHost})
 }
 
 func TestWhatALostRegistrarDidIsDoneAgain(t *testing.T) {
-	founder, c := found(t)
-	lost := invite(t, founder, c, t.TempDir(), "Reg Lost", "RA2", core.RoleRegistrar)
-	witness := invite(t, founder, c, t.TempDir(), "Wit Ness", "RA2", core.RoleHost)
-	leaver := invite(t, founder, c, t.TempDir(), "Lee Ver", "RA2", core.RoleHost)
-	evenAll(t, founder, lost, witness, leaver)
-	c.now = c.now.Add(time.Hour)
-	lead := invite(t, lost, c, t.TempDir(), "Lea Lead", "RA2", core.RoleLead|core.RoleHost)
-	even(t, lost, lead)
-	theArrival(t, lead, c, "RA2")
-	do(t, lead, rooms.AddHome{LodgerLimit: 1, Address: "1 Mill Lane"})
-	do(t, lost, members.ChangeRoles{Person: personAt(t, witness), Org: "RA2", Roles: core.RoleVolunteer})
-	do(t, lost, members.RevokeDevice{Device: leaver.Device()})
-	evenAll(t, lost, lead, witness)
-	c.now = c.now.Add(time.Hour)
-	do(t, founder, members.RevokeDevice{Device: lost.Device(), Reason: core.ReasonLost})
-	even(t, founder, witness)
+	founder, c := storetest.Found(t)
+	lost := storetest.Invite(t, founder, c, t.TempDir(), "Reg Lost", "RA2", core.RoleRegistrar)
+	witness := storetest.Invite(t, founder, c, t.TempDir(), "Wit Ness", "RA2", core.RoleHost)
+	leaver := storetest.Invite(t, founder, c, t.TempDir(), "Lee Ver", "RA2", core.RoleHost)
+	storetest.ExchangeAll(t, founder, lost, witness, leaver)
+	c.Time = c.Time.Add(time.Hour)
+	lead := storetest.Invite(t, lost, c, t.TempDir(), "Lea Lead", "RA2", core.RoleLead|core.RoleHost)
+	storetest.Exchange(t, lost, lead)
+	storetest.AddArrival(t, lead, c, "RA2")
+	storetest.Do(t, lead, rooms.AddHome{LodgerLimit: 1, Address: "1 Mill Lane"})
+	storetest.Do(t, lost, members.ChangeRoles{Person: storetest.PersonAt(t, witness), Org: "RA2", Roles: core.RoleVolunteer})
+	storetest.Do(t, lost, members.RevokeDevice{Device: leaver.Device()})
+	storetest.ExchangeAll(t, lost, lead, witness)
+	c.Time = c.Time.Add(time.Hour)
+	storetest.Do(t, founder, members.RevokeDevice{Device: lost.Device(), Reason: core.ReasonLost})
+	storetest.Exchange(t, founder, witness)
 
 	readsToday(t, founder, command.TaskLeftOut, 1)
 	for _, task := range readsToday(t, founder, command.TaskDoAgain, 3) {
 		if who, ok := task.Ways()[0].Do.(members.InvitePerson); ok {
 			inviteBack(t, founder, lead, who)
 		} else {
-			do(t, founder, task.Ways()[0].Do)
+			storetest.Do(t, founder, task.Ways()[0].Do)
 		}
 	}
 	readsToday(t, founder, command.TaskDoAgain, 0)
@@ -99,34 +90,34 @@ func TestWhatALostRegistrarDidIsDoneAgain(t *testing.T) {
 }
 
 func TestALostComputerThatIsFoundBringsItsWork(t *testing.T) {
-	founder, c := found(t)
-	lead := invite(t, founder, c, t.TempDir(), "Lea Lead", "RA2", core.RoleLead)
-	even(t, founder, lead)
-	theArrival(t, lead, c, "RA2")
-	do(t, founder, members.RevokeDevice{Device: lead.Device(), Reason: core.ReasonLost})
-	c.now = c.now.Add(time.Hour)
-	inviteBack(t, founder, lead, members.InvitePerson{Person: personAt(t, lead), Found: true})
+	founder, c := storetest.Found(t)
+	lead := storetest.Invite(t, founder, c, t.TempDir(), "Lea Lead", "RA2", core.RoleLead)
+	storetest.Exchange(t, founder, lead)
+	storetest.AddArrival(t, lead, c, "RA2")
+	storetest.Do(t, founder, members.RevokeDevice{Device: lead.Device(), Reason: core.ReasonLost})
+	c.Time = c.Time.Add(time.Hour)
+	inviteBack(t, founder, lead, members.InvitePerson{Person: storetest.PersonAt(t, lead), Found: true})
 	if n := countArrivals(t, founder); n != 1 {
 		t.Errorf("%d newcomers are there", n)
 	}
 }
 
 func TestTheRecoveryFileUndoesAThief(t *testing.T) {
-	founder, c := found(t)
-	stolen := invite(t, founder, c, t.TempDir(), "Reg Stolen", "RA2", core.RoleRegistrar)
-	other := invite(t, founder, c, t.TempDir(), "Co Ordinator", "RA2", core.RoleCoordinator)
-	evenAll(t, founder, stolen, other)
-	since := core.InstantOf(c.now)
-	c.now = c.now.Add(time.Hour)
-	do(t, stolen, members.RevokeDevice{Device: founder.Device()})
-	even(t, stolen, other)
+	founder, c := storetest.Found(t)
+	stolen := storetest.Invite(t, founder, c, t.TempDir(), "Reg Stolen", "RA2", core.RoleRegistrar)
+	other := storetest.Invite(t, founder, c, t.TempDir(), "Co Ordinator", "RA2", core.RoleCoordinator)
+	storetest.ExchangeAll(t, founder, stolen, other)
+	since := core.InstantOf(c.Time)
+	c.Time = c.Time.Add(time.Hour)
+	storetest.Do(t, stolen, members.RevokeDevice{Device: founder.Device()})
+	storetest.Exchange(t, stolen, other)
 	readsToday(t, other, command.TaskRegistrarRemoved, 1)
-	do(t, stolen, members.RevokeDevice{Device: other.Device()})
-	even(t, stolen, other)
+	storetest.Do(t, stolen, members.RevokeDevice{Device: other.Device()})
+	storetest.Exchange(t, stolen, other)
 	if err := other.RecoverFrom(t.Context(), filepath.Join(founder.Dir(), sqlite.RecoveryName), "", stolen.Device(), since); err != nil {
 		t.Fatal(err)
 	}
-	even(t, other, founder)
+	storetest.Exchange(t, other, founder)
 	all, err := founder.Standings(t.Context())
 	for s, want := range map[*sqlite.Store]sqlite.Admission{founder: sqlite.AdmissionMember, other: sqlite.AdmissionMember, stolen: sqlite.AdmissionRevoked} {
 		if got := all[[32]byte(s.Device())]; got != want {
@@ -139,8 +130,8 @@ func TestTheRecoveryFileUndoesAThief(t *testing.T) {
 func TestWhatAForkCutIsOfferedUntilItIsWrittenAgain(t *testing.T) {
 	for _, by := range []string{"the copy", "a lead", "nobody"} {
 		founder, one, _, c, proof := copiedAs(t, core.RoleLead|core.RoleHost)
-		theArrival(t, one, c, "RA2")
-		even(t, founder, one)
+		storetest.AddArrival(t, one, c, "RA2")
+		storetest.Exchange(t, founder, one)
 		want := countArrivals(t, founder)
 		for _, s := range []*sqlite.Store{founder, one} {
 			if _, _, err := s.Fork(t.Context(), proof[0], proof[1]); err != nil {
@@ -148,37 +139,24 @@ func TestWhatAForkCutIsOfferedUntilItIsWrittenAgain(t *testing.T) {
 			}
 		}
 		readsToday(t, founder, command.TaskWriteAgain, 0)
-		c.now = c.now.Add(25 * time.Hour)
+		c.Time = c.Time.Add(25 * time.Hour)
 		task := readsToday(t, founder, command.TaskWriteAgain, 1)[0]
 		switch by {
 		case "a lead":
-			do(t, founder, task.Ways()[0].Do)
-			even(t, founder, one)
+			storetest.Do(t, founder, task.Ways()[0].Do)
+			storetest.Exchange(t, founder, one)
 		case "nobody":
-			c.runOn(t, 61, founder)
+			c.RunOn(t, 61, founder)
 			readsToday(t, founder, command.TaskWriteAgain, 0)
 			continue
 		}
 		if _, err := one.Reissue(t.Context()); err != nil {
 			t.Fatal(err)
 		}
-		even(t, founder, one)
+		storetest.Exchange(t, founder, one)
 		readsToday(t, founder, command.TaskWriteAgain, 0)
 		if n := countArrivals(t, founder); n != want {
 			t.Errorf("written again by %s, there are %d newcomers, not %d", by, n, want)
-		}
-	}
-}
-
-// evenAll brings stores up to date with each other, through a hub.
-func evenAll(t *testing.T, hub *sqlite.Store, others ...*sqlite.Store) {
-	t.Helper()
-	for _, s := range others {
-		even(t, hub, s)
-	}
-	for _, s := range others {
-		if lacksEntries(t, s, hub) {
-			even(t, hub, s)
 		}
 	}
 }

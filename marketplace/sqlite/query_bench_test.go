@@ -1,11 +1,16 @@
 package sqlite_test
 
 import (
+	"bytes"
 	"encoding/binary"
 	"fmt"
+	"image"
+	"image/jpeg"
+	"math"
 	"math/rand/v2"
 	"os"
 	"slices"
+	"sync"
 	"testing"
 	"time"
 
@@ -18,6 +23,7 @@ import (
 	"settle.example/settle/marketplace/query"
 	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite"
+	"settle.example/settle/marketplace/sqlite/storetest"
 )
 
 // The sizes that the queries are measured at.
@@ -152,18 +158,18 @@ func (c *crowd) arrival() *core.Arrival {
 
 // big is a system at the size of the benchmarks, with 240 arrivals whose names are sealed to its own leads.
 func big(b *testing.B) (*sqlite.Store, *crowd) {
-	dir, c := os.Getenv(largeEnv), &clock{now: markettest.Start}
+	dir, c := os.Getenv(largeEnv), &storetest.Clock{Time: markettest.Start}
 	kept := dir != ""
 	if !kept {
 		dir = b.TempDir()
 	}
-	s := foundIn(b, dir, c)
+	s := storetest.FoundIn(b, dir, c)
 	for i := range 240 {
-		do(b, s, nurse(core.DateOf(c.now)+core.Date(i%60), fmt.Sprintf("Given %d", i*7%240), "Name"))
+		storetest.Do(b, s, storetest.Nurse(core.DateOf(c.Time)+core.Date(i%60), fmt.Sprintf("Given %d", i*7%240), "Name"))
 	}
 	me := must[command.Me](b)(s.Me(ctx))
 	caps := must[[]rooms.CapPolicy](b)(s.CapPolicies(ctx))
-	all := newCrowd(me.Device, me.Person, caps[0].Ref, core.DateOf(c.now))
+	all := newCrowd(me.Device, me.Person, caps[0].Ref, core.DateOf(c.Time))
 	for range benchArrivals {
 		all.Arrivals = append(all.Arrivals, all.arrival())
 	}
@@ -307,25 +313,80 @@ func BenchmarkAtSize(b *testing.B) {
 // BenchmarkActOnBusyRoom is one act on a room with twenty bookings, without the disk's flush: decided, appended, folded
 // and projected.
 func BenchmarkActOnBusyRoom(b *testing.B) {
-	s, c := found(b)
+	s, c := storetest.Found(b)
 	if err := sqlite.Volatile(s); err != nil {
 		b.Fatal(err)
 	}
 	r := lodging(b, s)
-	from := core.DateOf(c.now) + 10
+	from := core.DateOf(c.Time) + 10
 	for range 20 {
-		arrival := do(b, s, nurse(from, "Adaeze", "Nwosu")).Began[0]
-		booking := do(b, s, bookings.RequestBooking{Room: r, Arrivals: []core.ID{arrival}, Dates: core.Range{From: from, To: from + 14}}).Began[0]
-		do(b, s, bookings.AcceptBooking{Booking: booking})
-		do(b, s, bookings.ConfirmBooking{Booking: booking})
+		arrival := storetest.Do(b, s, storetest.Nurse(from, "Adaeze", "Nwosu")).Began[0]
+		booking := storetest.Do(b, s, bookings.RequestBooking{Room: r, Arrivals: []core.ID{arrival}, Dates: core.Range{From: from, To: from + 14}}).Began[0]
+		storetest.Do(b, s, bookings.AcceptBooking{Booking: booking})
+		storetest.Do(b, s, bookings.ConfirmBooking{Booking: booking})
 		from += 20
 	}
 	nights := []core.Range{{From: from, To: from + 3}}
 	timed(b, func(i int) {
 		if i%2 == 0 {
-			do(b, s, rooms.BlockDates{Room: r, Ranges: nights})
+			storetest.Do(b, s, rooms.BlockDates{Room: r, Ranges: nights})
 		} else {
-			do(b, s, rooms.OpenDates{Room: r, Ranges: nights})
+			storetest.Do(b, s, rooms.OpenDates{Room: r, Ranges: nights})
 		}
 	})
+}
+
+// largeEnv names an empty folder in which the large system is founded and left, with photos, so that the desktop can be
+// measured on it: scripts/bench.sh does.
+const largeEnv = "SETTLE_BENCH_FOLDER"
+
+// benchPhotos is how many different photos the rooms of the large system show: more than a list keeps in memory.
+const benchPhotos = 320
+
+// illustrate gives every room one of the photos.
+func (c *crowd) illustrate(b *testing.B, s *sqlite.Store) {
+	pictures := make([][]byte, benchPhotos)
+	var wg sync.WaitGroup
+	for part := range 4 {
+		wg.Go(func() {
+			for i := part; i < benchPhotos; i += 4 {
+				pictures[i] = picture(uint64(i))
+			}
+		})
+	}
+	wg.Wait()
+	photos := make([]core.Photo, benchPhotos)
+	for i, jpeg := range pictures {
+		photos[i] = core.Photo{
+			Blob: must[core.BlobID](b)(s.PutPhoto(ctx, jpeg)), Width: core.MaxPhotoSide, Height: photoHeight, Size: len(jpeg),
+		}
+	}
+	for _, r := range c.Rooms {
+		r.Photos = []core.Photo{photos[c.IntN(len(photos))]}
+	}
+}
+
+const photoHeight = 1200
+
+// picture is a photo as large as a room's may be and with as much in it as a telephone's: soft shapes under fine grain,
+// some 300 kilobytes.
+func picture(seed uint64) []byte {
+	random := rand.New(rand.NewPCG(seed, 7))
+	img := image.NewYCbCr(image.Rect(0, 0, core.MaxPhotoSide, photoHeight), image.YCbCrSubsampleRatio420)
+	wide, high, turn := 60+300*random.Float64(), 60+300*random.Float64(), 6*random.Float64()
+	for y := range photoHeight {
+		for x := range core.MaxPhotoSide {
+			shape := math.Sin(float64(x)/wide+turn) * math.Cos(float64(y)/high)
+			img.Y[y*img.YStride+x] = uint8(120 + 70*shape + float64(random.IntN(18)))
+		}
+	}
+	blue, red := uint8(random.IntN(256)), uint8(random.IntN(256))
+	for i := range img.Cb {
+		img.Cb[i], img.Cr[i] = blue, red
+	}
+	var b bytes.Buffer
+	if err := jpeg.Encode(&b, img, &jpeg.Options{Quality: 85}); err != nil {
+		panic(err) // a buffer takes everything
+	}
+	return b.Bytes()
 }

@@ -10,13 +10,14 @@ import (
 	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite"
+	"settle.example/settle/marketplace/sqlite/storetest"
 )
 
 // shortages returns the most that each group of hospitals is ever short by.
 func shortages(t *testing.T, s *sqlite.Store) map[string]int {
 	t.Helper()
 	worst := map[string]int{}
-	for _, month := range sure(s.BedShortages(t.Context())).Months {
+	for _, month := range storetest.Must(s.BedShortages(t.Context())).Months {
 		for _, g := range month.Groups {
 			worst[g.Name()] = max(worst[g.Name()], g.Short)
 		}
@@ -28,72 +29,78 @@ const farnhamRoad = "Farnham Road Hospital" // in Guildford, as the rooms are
 
 func TestShortageOfRoomsWithinReach(t *testing.T) {
 	h := newPlacement(t, core.RoleHost)
-	theArrival(t, h.other, h.c, "RTP")
+	storetest.AddArrival(t, h.other, h.c, "RTP")
 	h.share()
 	expect.Equal(t, shortages(t, h.coordinator), map[string]int{"East Surrey Hospital": 1})
 	expect.Equal(t, shortages(t, h.lead), map[string]int{"East Surrey Hospital": 1}, "another trust's lead")
-	whole := sure(h.lead.BedShortages(t.Context()))
-	expect.Equal(t, sure(h.host.BedShortages(t.Context())), whole.Public())
+	whole := storetest.Must(h.lead.BedShortages(t.Context()))
+	expect.Equal(t, storetest.Must(h.host.BedShortages(t.Context())), whole.Public())
 }
 
 func TestShortageAfterAStopIsKeptFromTheHost(t *testing.T) {
 	h := newPlacement(t, core.RoleHost|core.RoleLead)
-	live(t, h.host, h.c, 1)
+	storetest.AddRoom(t, h.host, h.c, 1)
 	h.share()
-	before := sure(h.host.BedShortages(t.Context()))
+	before := storetest.Must(h.host.BedShortages(t.Context()))
 	h.feelsUnsafe()
 	expect.Equal(t, shortages(t, h.lead), map[string]int{farnhamRoad: 1})
-	expect.Equal(t, sure(h.host.BedShortages(t.Context())), before)
+	expect.Equal(t, storetest.Must(h.host.BedShortages(t.Context())), before)
 }
 
 func TestShortageOnlyCountsRoomsThatCanBeBooked(t *testing.T) {
-	relist := func(p *plan, room core.ID, edit func(*core.RoomFacts)) {
-		facts, today := sure(p.host.RoomDetail(p.t.Context(), room)).Facts, core.DateOf(p.c.now)
+	relist := func(p *storetest.Plan, room core.ID, edit func(*core.RoomFacts)) {
+		facts, today := storetest.Must(p.Host.RoomDetail(p.T.Context(), room)).Facts, core.DateOf(p.Clock.Time)
 		edit(&facts)
-		p.do(p.host, rooms.BlockDates{Room: room, Ranges: []core.Range{p.dates}})
-		other := p.do(p.host, rooms.ListRoom{
+		p.Do(p.Host, rooms.BlockDates{Room: room, Ranges: []core.Range{p.Dates}})
+		other := p.Do(p.Host, rooms.ListRoom{
 			Facts: facts, Words: rooms.RoomWords{Title: "Attic"}, Week: 11000, Live: true,
 			Safety: rooms.RoomSafety{VouchedBy: "Ann", NoGas: true, SmokeAlarm: today, COAlarm: today, Electrical: today},
 		})
-		p.do(p.host, rooms.BlockDates{Room: other, Ranges: []core.Range{{From: p.dates.To, To: p.dates.To + 1}}})
+		p.Do(p.Host, rooms.BlockDates{Room: other, Ranges: []core.Range{{From: p.Dates.To, To: p.Dates.To + 1}}})
 	}
 	for name, c := range map[string]struct {
-		change func(p *plan, room, guest core.ID)
+		change func(p *storetest.Plan, room, guest core.ID)
 		short  int
 	}{
-		"another free room": {func(p *plan, room, _ core.ID) { relist(p, room, func(*core.RoomFacts) {}) }, 0},
-		"too little notice": {func(p *plan, room, _ core.ID) { relist(p, room, func(f *core.RoomFacts) { f.NoticeDays = 40 }) }, 0},
-		"too few nights":    {func(p *plan, room, _ core.ID) { relist(p, room, func(f *core.RoomFacts) { f.MinNights = 70 }) }, 1},
-		"a request is neither a bed nor a room taken": {func(p *plan, room, guest core.ID) {
-			p.do(p.lead, bookings.RequestBooking{Room: room, Arrivals: []core.ID{guest}, Dates: p.dates})
-			theArrival(p.t, p.lead, p.c, "RXX")
+		"another free room": {func(p *storetest.Plan, room, _ core.ID) { relist(p, room, func(*core.RoomFacts) {}) }, 0},
+		"too little notice": {func(p *storetest.Plan, room, _ core.ID) {
+			relist(p, room, func(f *core.RoomFacts) { f.NoticeDays = 40 })
+		}, 0},
+		"too few nights": {func(p *storetest.Plan, room, _ core.ID) {
+			relist(p, room, func(f *core.RoomFacts) { f.MinNights = 70 })
 		}, 1},
-		"a home with 3 rooms takes 2 lodgers": {func(p *plan, room, _ core.ID) {
-			home := sure(p.host.RoomDetail(p.t.Context(), p.room)).Facts.Home
+		"a request is neither a bed nor a room taken": {func(p *storetest.Plan, room, guest core.ID) {
+			p.Do(p.Lead, bookings.RequestBooking{Room: room, Arrivals: []core.ID{guest}, Dates: p.Dates})
+			storetest.AddArrival(p.T, p.Lead, p.Clock, "RXX")
+		}, 1},
+		"a home with 3 rooms takes 2 lodgers": {func(p *storetest.Plan, room, _ core.ID) {
+			home := storetest.Must(p.Host.RoomDetail(p.T.Context(), p.Room)).Facts.Home
 			relist(p, room, func(f *core.RoomFacts) { f.Home = home })
-			relist(p, live(p.t, p.host, p.c, 2), func(f *core.RoomFacts) { f.Home = home })
-			theArrival(p.t, p.lead, p.c, "RXX")
+			relist(p, storetest.AddRoom(p.T, p.Host, p.Clock, 2), func(f *core.RoomFacts) { f.Home = home })
+			storetest.AddArrival(p.T, p.Lead, p.Clock, "RXX")
 		}, 1},
-		"a required approval also affects the guest who is booked": {func(p *plan, _, _ core.ID) {
+		"a required approval also affects the guest who is booked": {func(p *storetest.Plan, _, _ core.ID) {
 			policy := safety.UsualPolicy()
 			policy.Required = true
-			p.do(p.founder, policy)
+			p.Do(p.Founder, policy)
 		}, 2},
 	} {
 		t.Run(name, func(t *testing.T) {
-			p := newPlan(t)
-			room, guest := live(t, p.host, p.c, 1), theArrival(t, p.lead, p.c, "RXX")
-			p.meet()
-			expect.Equal(t, shortages(t, p.lead)[farnhamRoad], 0)
+			p := storetest.NewPlan(t)
+			room, guest := storetest.AddRoom(t, p.Host, p.Clock, 1), storetest.AddArrival(t, p.Lead, p.Clock, "RXX")
+			p.Share()
+			expect.Equal(t, shortages(t, p.Lead)[farnhamRoad], 0)
 			c.change(p, room, guest)
-			expect.Equal(t, shortages(t, p.lead)[farnhamRoad], c.short)
+			expect.Equal(t, shortages(t, p.Lead)[farnhamRoad], c.short)
 		})
 	}
 }
 
 func TestShortageCountsABedThatMayBeListedTwiceOnce(t *testing.T) {
 	p := newTwice(t)
-	free := func() int { return sure(p.lead.BedShortages(t.Context())).Months[cohort.OutlookMonths-1].Hardest.Free }
+	free := func() int {
+		return storetest.Must(p.Lead.BedShortages(t.Context())).Months[cohort.OutlookMonths-1].Hardest.Free
+	}
 	before := free()
 	p.merge()
 	expect.Equal(t, free(), before-1)

@@ -12,6 +12,7 @@ import (
 	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite"
+	"settle.example/settle/marketplace/sqlite/storetest"
 	"settle.example/settle/marketplace/today"
 	"settle.example/settle/marketplace/volunteers/waiting"
 )
@@ -20,9 +21,9 @@ import (
 func checkHomeCounts(t *testing.T, s *sqlite.Store) roster.Home {
 	t.Helper()
 	listed := func(group roster.Group, org string) []*roster.Person {
-		return sure(s.Roster(t.Context(), roster.Filter{Group: group, Org: org})).People
+		return storetest.Must(s.Roster(t.Context(), roster.Filter{Group: group, Org: org})).People
 	}
-	h := sure(s.Home(t.Context(), today.Query{Summary: true, Brief: true}))
+	h := storetest.Must(s.Home(t.Context(), today.Query{Summary: true, Brief: true}))
 	expect.Len(t, listed(roster.Staying, ""), h.Staying, "staying")
 	expect.Len(t, listed(roster.NoBed, ""), h.NoBed, "no bed")
 	for _, trust := range h.ByTrust {
@@ -31,9 +32,9 @@ func checkHomeCounts(t *testing.T, s *sqlite.Store) roster.Home {
 		} {
 			expect.Len(t, listed(group, trust.Org), count, group, trust.Org)
 		}
-		expect.Len(t, sure(s.WaitingForHelp(t.Context(), waiting.Filter{Org: trust.Org})).People, trust.Waiting, "waiting", trust.Org)
+		expect.Len(t, storetest.Must(s.WaitingForHelp(t.Context(), waiting.Filter{Org: trust.Org})).People, trust.Waiting, "waiting", trust.Org)
 	}
-	due, unhelped := listed(roster.Due, ""), sure(s.WaitingForHelp(t.Context(), waiting.Filter{})).People
+	due, unhelped := listed(roster.Due, ""), storetest.Must(s.WaitingForHelp(t.Context(), waiting.Filter{})).People
 	for _, p := range slices.Concat(due, listed(roster.Landing, "")) {
 		bed := p.Ready[arrivals.WantBed]
 		if bed.State != arrivals.ProvisionToCheck { // which may be about the dates of a missing bed, or about one that they have
@@ -59,7 +60,7 @@ func checkHomeCounts(t *testing.T, s *sqlite.Store) roster.Home {
 // checkWithoutBed checks that settlectl lists everyone whom Home counts.
 func checkWithoutBed(t *testing.T, s *sqlite.Store, counted []*roster.Person) {
 	t.Helper()
-	rows := sure(s.Arrivals(t.Context(), guests.ArrivalFilter{WithoutBed: true, Closed: true}))
+	rows := storetest.Must(s.Arrivals(t.Context(), guests.ArrivalFilter{WithoutBed: true, Closed: true}))
 	for _, p := range counted {
 		isListed := slices.ContainsFunc(rows, func(r guests.ArrivalRow) bool { return r.Arrival == p.Arrival })
 		expect.Equal(t, isListed, true, "without a bed from", p.BedFrom)
@@ -72,82 +73,103 @@ func TestSomeoneWhoIsPartlyBookedHasNoBed(t *testing.T) {
 		"the booking ends in 4 weeks": {core.Range{To: 18}, core.Range{From: 18, To: 28}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			p := newPlan(t)
-			lands := p.dates.From
-			p.guest = theArrival(t, p.lead, p.c, "RXX")
-			p.dates = core.Range{From: lands + c.booked.From, To: lands + c.booked.To}
-			room := live(t, p.host, p.c, 1)
-			p.meet()
-			p.book(p.host, room)
-			p.c.set(lands - 10)
-			expect.Equal(t, checkHomeCounts(t, p.founder).NoBed, 1)
-			guest := sure(p.lead.Roster(t.Context(), roster.Filter{Group: roster.NoBed, First: 1})).People[0]
+			p := storetest.NewPlan(t)
+			lands := p.Dates.From
+			p.Guest = storetest.AddArrival(t, p.Lead, p.Clock, "RXX")
+			p.Dates = core.Range{From: lands + c.booked.From, To: lands + c.booked.To}
+			room := storetest.AddRoom(t, p.Host, p.Clock, 1)
+			p.Share()
+			p.Book(p.Host, room)
+			p.Clock.SetDay(lands - 10)
+			expect.Equal(t, checkHomeCounts(t, p.Founder).NoBed, 1)
+			guest := storetest.Must(p.Lead.Roster(t.Context(), roster.Filter{Group: roster.NoBed, First: 1})).People[0]
 			expect.Equal(t, guest.NightsToBook(lands-10), core.Range{From: lands + c.missing.From, To: lands + c.missing.To})
 		})
 	}
 }
 
 func TestSomeoneWhoseRequestedRoomIsGivenAwayHasNoBed(t *testing.T) {
-	p := newPlan(t)
-	first, room := theArrival(t, p.lead, p.c, "RXX"), live(t, p.host, p.c, 1)
-	p.guest = theArrival(t, p.lead, p.c, "RXX")
-	p.c.set(p.dates.From - 10)
-	p.meet()
-	p.do(p.lead, bookings.RequestBooking{Room: room, Arrivals: []core.ID{first}, Dates: p.dates})
-	p.book(p.host, room)
-	expect.Equal(t, checkHomeCounts(t, p.founder).NoBed, 1)
+	p := storetest.NewPlan(t)
+	first, room := storetest.AddArrival(t, p.Lead, p.Clock, "RXX"), storetest.AddRoom(t, p.Host, p.Clock, 1)
+	p.Guest = storetest.AddArrival(t, p.Lead, p.Clock, "RXX")
+	p.Clock.SetDay(p.Dates.From - 10)
+	p.Share()
+	p.Do(p.Lead, bookings.RequestBooking{Room: room, Arrivals: []core.ID{first}, Dates: p.Dates})
+	p.Book(p.Host, room)
+	expect.Equal(t, checkHomeCounts(t, p.Founder).NoBed, 1)
 }
 
 func TestHomeCountsGuestsAtEveryTrust(t *testing.T) {
-	p := newPlan(t)
+	p := storetest.NewPlan(t)
 	counts := func(want ...int) {
 		t.Helper()
-		p.meet()
-		h := checkHomeCounts(t, p.founder)
+		p.Share()
+		h := checkHomeCounts(t, p.Founder)
 		trust := h.ByTrust[slices.IndexFunc(h.ByTrust, func(t roster.Trust) bool { return t.Org == "RXX" })]
 		expect.Equal(t, []int{h.Staying, trust.Arriving, h.NoBed, trust.Waiting}, want)
-		expect.Equal(t, sure(p.lead.Home(t.Context(), today.Query{Summary: true})).Staying, h.Staying)
+		expect.Equal(t, storetest.Must(p.Lead.Home(t.Context(), today.Query{Summary: true})).Staying, h.Staying)
 	}
 	counts(0, 1, 0, 0)
-	sharers := []core.ID{theArrival(t, p.lead, p.c, "RXX"), theArrival(t, p.lead, p.c, "RXX")}
-	p.c.set(p.dates.From - 10)
-	twin := live(t, p.host, p.c, 1)
-	facts := sure(p.host.RoomDetail(t.Context(), twin)).Facts
+	sharers := []core.ID{storetest.AddArrival(t, p.Lead, p.Clock, "RXX"), storetest.AddArrival(t, p.Lead, p.Clock, "RXX")}
+	p.Clock.SetDay(p.Dates.From - 10)
+	twin := storetest.AddRoom(t, p.Host, p.Clock, 1)
+	facts := storetest.Must(p.Host.RoomDetail(t.Context(), twin)).Facts
 	facts.Guests = 2
-	p.do(p.host, rooms.ChangeRoom{Room: twin, Facts: facts})
+	p.Do(p.Host, rooms.ChangeRoom{Room: twin, Facts: facts})
 	counts(0, 3, 2, 2)
-	booking := p.do(p.lead, bookings.RequestBooking{Room: twin, Arrivals: sharers, Dates: p.dates})
+	booking := p.Do(p.Lead, bookings.RequestBooking{Room: twin, Arrivals: sharers, Dates: p.Dates})
 	counts(0, 3, 0, 2)
-	p.do(p.host, bookings.AcceptBooking{Booking: booking})
-	p.do(p.lead, bookings.ConfirmBooking{Booking: booking})
-	p.c.set(p.dates.From + 1)
-	p.do(p.lead, bookings.MarkArrived{Booking: booking, On: p.dates.From})
+	p.Do(p.Host, bookings.AcceptBooking{Booking: booking})
+	p.Do(p.Lead, bookings.ConfirmBooking{Booking: booking})
+	p.Clock.SetDay(p.Dates.From + 1)
+	p.Do(p.Lead, bookings.MarkArrived{Booking: booking, On: p.Dates.From})
 	counts(2, 0, 0, 0)
 
 	for _, nights := range []int{28, 120} { // only the second still needs a bed
-		p.do(p.lead, arrivals.RecordArrival{
-			Facts:    core.ArrivalFacts{Org: "RXX", Group: "nurse", At: core.InstantOf(p.c.now.AddDate(0, 0, -100)), Airport: "LHR", Nights: nights},
+		p.Do(p.Lead, arrivals.RecordArrival{
+			Facts:    core.ArrivalFacts{Org: "RXX", Group: "nurse", At: core.InstantOf(p.Clock.Time.AddDate(0, 0, -100)), Airport: "LHR", Nights: nights},
 			Personal: core.Personal{Given: "Kofi", Family: "Ansah"},
 		})
 	}
-	p.do(p.lead, arrivals.RecordAnswers{Arrival: sharers[0], Buddy: core.WishYes})
+	p.Do(p.Lead, arrivals.RecordAnswers{Arrival: sharers[0], Buddy: core.WishYes})
 	counts(2, 0, 1, 1)
 
 	for late, want := range []int{0, 2} {
-		p.c.set(p.dates.To + core.Date(late))
-		expect.Equal(t, checkHomeCounts(t, p.founder).MayHaveLeft, want)
+		p.Clock.SetDay(p.Dates.To + core.Date(late))
+		expect.Equal(t, checkHomeCounts(t, p.Founder).MayHaveLeft, want)
 	}
-	p.c.set(p.dates.To + 15)
-	expect.Equal(t, checkHomeCounts(t, p.founder).Staying, 0)
+	p.Clock.SetDay(p.Dates.To + 15)
+	expect.Equal(t, checkHomeCounts(t, p.Founder).Staying, 0)
 }
 
 func TestRentIsInDoubtUntilAnArrivalAndAPayerAreRecorded(t *testing.T) {
-	p := newPlan(t)
-	p.c.set(p.dates.From + 32)
+	p := storetest.NewPlan(t)
+	p.Clock.SetDay(p.Dates.From + 32)
 	anyTrust := func(is func(roster.Trust) bool) bool {
-		return slices.ContainsFunc(checkHomeCounts(t, p.founder).ByTrust, is)
+		return slices.ContainsFunc(checkHomeCounts(t, p.Founder).ByTrust, is)
 	}
 	expect.Equal(t, anyTrust(func(t roster.Trust) bool { return t.Unchecked }), true)
-	p.do(p.lead, bookings.MarkArrived{Booking: p.booking, On: p.dates.From})
+	p.Do(p.Lead, bookings.MarkArrived{Booking: p.Booking, On: p.Dates.From})
 	expect.Equal(t, anyTrust(func(t roster.Trust) bool { return t.NoPayer && !t.Unchecked }), true)
+}
+
+func TestSomeoneWhoHasLandedStillNeedsABed(t *testing.T) {
+	p := storetest.NewPlan(t)
+	p.Do(p.Lead, bookings.CancelBooking{Booking: p.Booking})
+	for _, c := range [][2]int{{-1, 1}, {3, 1}, {28, 0}} {
+		day, listed := core.Date(c[0]), c[1]
+		p.RunToDay(day)
+		expect.Len(t, storetest.Must(p.Lead.Arrivals(t.Context(), guests.ArrivalFilter{NeedsBed: true})), listed, day)
+		expect.Equal(t, checkHomeCounts(t, p.Founder).NoBed, listed, day)
+	}
+}
+
+func TestSomeoneWhoHasNotSaidHowLongNeedsABedForTheUsualNights(t *testing.T) {
+	p := storetest.NewPlan(t)
+	p.Do(p.Lead, bookings.CancelBooking{Booking: p.Booking})
+	p.Change(p.Lead, func(seen *arrivals.ArrivalSeen) { seen.Facts.Nights = 0 })
+	for _, c := range [][2]int{{12, 1}, {core.UsualNights + 1, 0}} {
+		p.RunToDay(core.Date(c[0]))
+		expect.Equal(t, checkHomeCounts(t, p.Founder).NoBed, c[1], c[0])
+	}
 }

@@ -19,12 +19,13 @@ import (
 	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite"
+	"settle.example/settle/marketplace/sqlite/storetest"
 	"settle.example/settle/marketplace/volunteers"
 )
 
 // twice is a host at RA2 who signed up with two email addresses.
 type twice struct {
-	*plan
+	*storetest.Plan
 	nora, again       core.ID
 	ownRoom, sameRoom core.ID
 }
@@ -36,56 +37,56 @@ const (
 )
 
 func newTwice(t *testing.T) *twice {
-	p := &twice{plan: &plan{t: t}}
-	setUpOnce(t, "twice", func() {
-		*p.plan = *newPlan(t)
-		p.signUp(firstSignUp)
-		p.signUp(secondSignUp)
-		own, same := p.roomAt("4 Invented"), p.roomAt("Rose Cottage")
+	p := &twice{Plan: &storetest.Plan{T: t}}
+	storetest.SetUpOnce(t, "twice", func() {
+		*p.Plan = *storetest.NewPlan(t)
+		importSignUps(p.Plan, firstSignUp)
+		importSignUps(p.Plan, secondSignUp)
+		own, same := roomAt(p.Plan, "4 Invented"), roomAt(p.Plan, "Rose Cottage")
 		p.nora, p.again, p.ownRoom, p.sameRoom = own.Owner, same.Owner, own.ID, same.ID
-	}, &p.c, p.fieldsAnd(&p.nora, &p.again, &p.ownRoom, &p.sameRoom)...)
+	}, &p.Clock, p.FieldsAnd(&p.nora, &p.again, &p.ownRoom, &p.sameRoom)...)
 	return p
 }
 
-func (p *twice) merge() { p.do(p.founder, merge.Merge{Keep: p.nora, Duplicate: p.again}) }
-func (p *twice) undo()  { p.do(p.founder, merge.Undo{Duplicate: p.again}) }
+func (p *twice) merge() { p.Do(p.Founder, merge.Merge{Keep: p.nora, Duplicate: p.again}) }
+func (p *twice) undo()  { p.Do(p.Founder, merge.Undo{Duplicate: p.again}) }
 
 func (p *twice) listing(id core.ID) rooms.RoomDetail {
-	return sure(p.founder.RoomDetail(p.t.Context(), id))
+	return storetest.Must(p.Founder.RoomDetail(p.T.Context(), id))
 }
 
 func (p *twice) listed(person core.ID) bool {
-	return slices.ContainsFunc(sure(p.lead.Members(p.t.Context())), func(r query.MemberRow) bool { return r.Person.ID == person })
+	return slices.ContainsFunc(storetest.Must(p.Lead.Members(p.T.Context())), func(r query.MemberRow) bool { return r.Person.ID == person })
 }
 
 func (p *twice) offers(person core.ID) []volunteers.OfferRow {
-	return sure(p.founder.Offers(p.t.Context(), volunteers.OfferFilter{Volunteer: person}))
+	return storetest.Must(p.Founder.Offers(p.T.Context(), volunteers.OfferFilter{Volunteer: person}))
 }
 
 func (p *twice) contact(person core.ID) string {
-	d := sure(p.founder.Contact(p.t.Context(), person))
+	d := storetest.Must(p.Founder.Contact(p.T.Context(), person))
 	return d.Email + "|" + d.Phone
 }
 
 func (p *twice) clearance(room core.ID) command.Clearance {
-	return sure(p.lead.RoomDetail(p.t.Context(), room)).Clearance
+	return storetest.Must(p.Lead.RoomDetail(p.T.Context(), room)).Clearance
 }
 
 func (p *twice) refuses(by *sqlite.Store, c command.Command, words string) {
-	p.t.Helper()
-	if _, err := by.Do(p.t.Context(), c); err == nil || !strings.Contains(err.Error(), words) {
-		p.t.Errorf("%T: got %v, want a refusal with %q", c, err, words)
+	p.T.Helper()
+	if _, err := by.Do(p.T.Context(), c); err == nil || !strings.Contains(err.Error(), words) {
+		p.T.Errorf("%T: got %v, want a refusal with %q", c, err, words)
 	}
 }
 
 func (p *twice) add(name, org string, roles core.Roles) core.ID {
-	defer p.meet()
-	return core.PersonOf(do(p.t, p.founder, members.InvitePerson{Name: name, Org: org, Roles: roles}).Refs[0])
+	defer p.Share()
+	return core.PersonOf(storetest.Do(p.T, p.Founder, members.InvitePerson{Name: name, Org: org, Roles: roles}).Refs[0])
 }
 
 func (p *twice) localLead() *sqlite.Store {
-	s := invite(p.t, p.founder, p.c, p.t.TempDir(), "Lena Local", "RA2", core.RoleLead|members.ImportedRoles)
-	even(p.t, p.founder, s)
+	s := storetest.Invite(p.T, p.Founder, p.Clock, p.T.TempDir(), "Lena Local", "RA2", core.RoleLead|members.ImportedRoles)
+	storetest.Exchange(p.T, p.Founder, s)
 	return s
 }
 
@@ -93,138 +94,138 @@ var hostChecks = safety.UsualPolicy().Host
 
 var merges = map[string]func(*twice){
 	"everything belongs to one person, and goes back": func(p *twice) {
-		p.moveTo(p.sameRoom)
+		moveGuestTo(p.Plan, p.sameRoom)
 		state := func() string {
-			return fmt.Sprintln(p.listed(p.again), p.stay(p.lead).HostName, len(p.offers(p.nora)), p.offers(p.again)[0].Volunteer, p.contact(p.nora))
+			return fmt.Sprintln(p.listed(p.again), p.Stay(p.Lead).HostName, len(p.offers(p.nora)), p.offers(p.again)[0].Volunteer, p.contact(p.nora))
 		}
 		before := state()
 		p.merge()
-		p.equal(state(), "false Nora Field 2 Nora Field nora@example.org|07700 900102\n")
+		p.Equal(state(), "false Nora Field 2 Nora Field nora@example.org|07700 900102\n")
 		p.undo()
-		p.equal(state(), before)
-		p.equal(p.listing(p.sameRoom).Owner, p.again)
+		p.Equal(state(), before)
+		p.Equal(p.listing(p.sameRoom).Owner, p.again)
 		p.merge()
-		p.equal(p.listed(p.again), false)
+		p.Equal(p.listed(p.again), false)
 	},
 	"either form finds the one person again": func(p *twice) {
 		p.merge()
 		for _, form := range []string{secondSignUp, firstSignUp} {
-			s := p.signUp(form)
-			p.equal(fmt.Sprint(s.Accepted(), s.People.Rejected, s.Rooms.Rejected, s.Offers.Rejected), "0 [] [] []")
-			p.equal(fmt.Sprint(s.People.Changes, s.Rooms.Changes, s.Offers.Changes), "[] [] []")
+			s := importSignUps(p.Plan, form)
+			p.Equal(fmt.Sprint(s.Accepted(), s.People.Rejected, s.Rooms.Rejected, s.Offers.Rejected), "0 [] [] []")
+			p.Equal(fmt.Sprint(s.People.Changes, s.Rooms.Changes, s.Offers.Changes), "[] [] []")
 		}
 	},
 	"a stop on either record holds for both, even after an undo": func(p *twice) {
-		p.do(p.lead, safety.StopPlacements{Subject: p.again, Why: "He came into her room at night."})
+		p.Do(p.Lead, safety.StopPlacements{Subject: p.again, Why: "He came into her room at night."})
 		p.merge()
-		p.equal([2]bool{p.clearance(p.ownRoom).Stopped, p.clearance(p.sameRoom).Stopped}, [2]bool{true, true})
+		p.Equal([2]bool{p.clearance(p.ownRoom).Stopped, p.clearance(p.sameRoom).Stopped}, [2]bool{true, true})
 		for _, o := range p.offers(p.nora) {
-			p.equal(o.Clearance.Stopped, true)
+			p.Equal(o.Clearance.Stopped, true)
 		}
-		expect.Len(p.t, sure(safety.ReadAll(p.t.Context(), p.lead, safety.Stops)), 1)
-		p.equal(sure(safety.ReadAll(p.t.Context(), p.lead, safety.Incidents))[0].Person, p.nora)
+		expect.Len(p.T, storetest.Must(safety.ReadAll(p.T.Context(), p.Lead, safety.Stops)), 1)
+		p.Equal(storetest.Must(safety.ReadAll(p.T.Context(), p.Lead, safety.Incidents))[0].Person, p.nora)
 		p.undo()
-		expect.Len(p.t, sure(safety.ReadAll(p.t.Context(), p.lead, safety.Stops)), 2)
-		p.equal(sure(safety.ReadAll(p.t.Context(), p.lead, safety.Incidents))[0].Person, p.again)
+		expect.Len(p.T, storetest.Must(safety.ReadAll(p.T.Context(), p.Lead, safety.Stops)), 2)
+		p.Equal(storetest.Must(safety.ReadAll(p.T.Context(), p.Lead, safety.Incidents))[0].Person, p.again)
 	},
 	"a stop that crossed with the merge holds, and one decision resumes": func(p *twice) {
-		do(p.t, p.lead, safety.StopPlacements{Subject: p.again})
+		storetest.Do(p.T, p.Lead, safety.StopPlacements{Subject: p.again})
 		p.merge()
-		p.equal(p.clearance(p.ownRoom).Stopped, true)
-		p.do(p.founder, safety.ResumePlacements{Subject: p.nora, Note: "Investigated"})
-		p.equal([2]bool{p.clearance(p.ownRoom).Stopped, p.clearance(p.sameRoom).Stopped}, [2]bool{false, false})
+		p.Equal(p.clearance(p.ownRoom).Stopped, true)
+		p.Do(p.Founder, safety.ResumePlacements{Subject: p.nora, Note: "Investigated"})
+		p.Equal([2]bool{p.clearance(p.ownRoom).Stopped, p.clearance(p.sameRoom).Stopped}, [2]bool{false, false})
 	},
 	"a visit approves only the home that was seen, and goes back": func(p *twice) {
 		approved := func() [2]bool {
 			return [2]bool{p.clearance(p.ownRoom).Unapproved == "", p.clearance(p.sameRoom).Unapproved == ""}
 		}
-		p.do(p.founder, safety.Approve{People: []core.ID{p.again}, Checks: hostChecks})
+		p.Do(p.Founder, safety.Approve{People: []core.ID{p.again}, Checks: hostChecks})
 		p.merge()
-		p.equal(approved(), [2]bool{false, true})
+		p.Equal(approved(), [2]bool{false, true})
 		p.undo()
-		p.equal(approved(), [2]bool{false, true})
-		expect.Len(p.t, sure(safety.Read(p.t.Context(), p.founder, safety.ApprovalOf, p.nora)).Made, 0)
+		p.Equal(approved(), [2]bool{false, true})
+		expect.Len(p.T, storetest.Must(safety.Read(p.T.Context(), p.Founder, safety.ApprovalOf, p.nora)).Made, 0)
 	},
 	"a visit before any room was listed approves no other home": func(p *twice) {
 		p.again = p.add("N Field", "RA2", core.RoleHost)
-		p.do(p.founder, safety.Approve{People: []core.ID{p.again}, Checks: hostChecks})
+		p.Do(p.Founder, safety.Approve{People: []core.ID{p.again}, Checks: hostChecks})
 		p.merge()
-		p.equal(p.clearance(p.ownRoom).Unapproved == "", false)
+		p.Equal(p.clearance(p.ownRoom).Unapproved == "", false)
 	},
 	"checks that a lead recorded for their own duplicate do not count": func(p *twice) {
 		lena := p.localLead()
-		do(p.t, lena, safety.Approve{People: []core.ID{p.again}, Checks: hostChecks})
-		p.nora = p.person(lena)
+		storetest.Do(p.T, lena, safety.Approve{People: []core.ID{p.again}, Checks: hostChecks})
+		p.nora = p.Person(lena)
 		p.refuses(lena, merge.Merge{Keep: p.nora, Duplicate: p.again}, "your own records")
-		even(p.t, p.founder, lena)
+		storetest.Exchange(p.T, p.Founder, lena)
 		p.merge()
-		p.equal(p.clearance(p.sameRoom).Unapproved == "", false)
-		p.equal(p.contact(p.nora), "|")
+		p.Equal(p.clearance(p.sameRoom).Unapproved == "", false)
+		p.Equal(p.contact(p.nora), "|")
 	},
 	"nobody gains a role or takes over a member with a computer": func(p *twice) {
-		sian := p.person(p.host)
-		p.refuses(p.founder, merge.Merge{Keep: p.nora, Duplicate: sian}, "has been used on a computer")
-		p.refuses(p.founder, merge.Merge{Keep: p.add("Nora F", "RA2", core.RoleHost), Duplicate: p.again}, "does not give anyone a role")
-		p.refuses(p.founder, merge.Merge{Keep: p.nora, Duplicate: p.add("N F", "RA2", core.RoleLead)}, "a role other than")
-		p.refuses(p.founder, merge.Merge{Keep: p.nora, Duplicate: p.add("N F", "RXX", core.RoleHost)}, "different organisations")
-		p.refuses(p.lead, merge.Merge{Keep: p.nora, Duplicate: p.again}, "Only a lead at")
-		p.refuses(p.host, merge.Merge{Keep: sian, Duplicate: p.again}, "Only a lead at")
-		p.do(p.founder, unchecked{Fact: &core.MemberMerged{Person: sian, Into: p.nora, Org: "RA2"}})
-		p.equal(p.listed(sian), true)
+		sian := p.Person(p.Host)
+		p.refuses(p.Founder, merge.Merge{Keep: p.nora, Duplicate: sian}, "has been used on a computer")
+		p.refuses(p.Founder, merge.Merge{Keep: p.add("Nora F", "RA2", core.RoleHost), Duplicate: p.again}, "does not give anyone a role")
+		p.refuses(p.Founder, merge.Merge{Keep: p.nora, Duplicate: p.add("N F", "RA2", core.RoleLead)}, "a role other than")
+		p.refuses(p.Founder, merge.Merge{Keep: p.nora, Duplicate: p.add("N F", "RXX", core.RoleHost)}, "different organisations")
+		p.refuses(p.Lead, merge.Merge{Keep: p.nora, Duplicate: p.again}, "Only a lead at")
+		p.refuses(p.Host, merge.Merge{Keep: sian, Duplicate: p.again}, "Only a lead at")
+		p.Do(p.Founder, unchecked{Fact: &core.MemberMerged{Person: sian, Into: p.nora, Org: "RA2"}})
+		p.Equal(p.listed(sian), true)
 	},
 	"only merges that would succeed are offered": func(p *twice) {
-		elsewhere, sian := p.add("N F", "RXX", core.RoleHost), p.person(p.host)
-		all := sure(safety.Read(p.t.Context(), p.founder, merge.Possible, p.nora))
-		p.equal(all[p.again], merge.Merge{Keep: p.nora, Duplicate: p.again})
-		p.equal([2]merge.Merge{all[elsewhere], all[p.nora]}, [2]merge.Merge{})
-		p.equal(all[sian].Duplicate == sian, false)
-		p.equal(len(sure(safety.Read(p.t.Context(), p.lead, merge.Possible, p.nora))), 0)
+		elsewhere, sian := p.add("N F", "RXX", core.RoleHost), p.Person(p.Host)
+		all := storetest.Must(safety.Read(p.T.Context(), p.Founder, merge.Possible, p.nora))
+		p.Equal(all[p.again], merge.Merge{Keep: p.nora, Duplicate: p.again})
+		p.Equal([2]merge.Merge{all[elsewhere], all[p.nora]}, [2]merge.Merge{})
+		p.Equal(all[sian].Duplicate == sian, false)
+		p.Equal(len(storetest.Must(safety.Read(p.T.Context(), p.Lead, merge.Possible, p.nora))), 0)
 	},
 	"two leads merge in opposite directions": func(p *twice) {
 		lena := p.localLead()
 		p.merge()
-		do(p.t, lena, merge.Merge{Keep: p.again, Duplicate: p.nora})
-		even(p.t, p.founder, lena)
-		p.meet()
-		p.equal([2]bool{p.listed(p.nora), p.listed(p.again)}, [2]bool{true, false})
-		p.equal([2]core.ID{p.listing(p.ownRoom).Owner, p.listing(p.sameRoom).Owner}, [2]core.ID{p.nora, p.nora})
+		storetest.Do(p.T, lena, merge.Merge{Keep: p.again, Duplicate: p.nora})
+		storetest.Exchange(p.T, p.Founder, lena)
+		p.Share()
+		p.Equal([2]bool{p.listed(p.nora), p.listed(p.again)}, [2]bool{true, false})
+		p.Equal([2]core.ID{p.listing(p.ownRoom).Owner, p.listing(p.sameRoom).Owner}, [2]core.ID{p.nora, p.nora})
 	},
 	"one bed under both records is shown and put right": func(p *twice) {
-		p.moveTo(p.sameRoom)
+		moveGuestTo(p.Plan, p.sameRoom)
 		p.merge()
-		pairs := sure(safety.Read(p.t.Context(), p.founder, merge.SameBeds, p.nora))
-		expect.Len(p.t, pairs, 1)
-		p.equal([2]core.ID{pairs[0].Own.ListedFor, pairs[0].Other.ListedFor}, [2]core.ID{p.nora, p.again})
-		p.equal(fmt.Sprint(pairs[0].Own.Room, pairs[0].Other.Room, pairs[0].Other.Bookings), fmt.Sprint(p.ownRoom, p.sameRoom, 1))
-		expect.Len(p.t, sure(safety.Read(p.t.Context(), p.host, merge.SameBeds, p.nora)), 0)
-		p.do(p.founder, merge.KeepListing{Keep: p.ownRoom, Other: p.sameRoom})
-		p.equal(fmt.Sprint(p.listing(p.sameRoom).State, p.stay(p.lead).State), fmt.Sprint(core.RoomPaused, core.StateConfirmed))
-		p.equal(p.listing(p.ownRoom).Blocks[0].Range, p.dates)
-		expect.Len(p.t, sure(safety.Read(p.t.Context(), p.founder, merge.SameBeds, p.nora)), 0)
+		pairs := storetest.Must(safety.Read(p.T.Context(), p.Founder, merge.SameBeds, p.nora))
+		expect.Len(p.T, pairs, 1)
+		p.Equal([2]core.ID{pairs[0].Own.ListedFor, pairs[0].Other.ListedFor}, [2]core.ID{p.nora, p.again})
+		p.Equal(fmt.Sprint(pairs[0].Own.Room, pairs[0].Other.Room, pairs[0].Other.Bookings), fmt.Sprint(p.ownRoom, p.sameRoom, 1))
+		expect.Len(p.T, storetest.Must(safety.Read(p.T.Context(), p.Host, merge.SameBeds, p.nora)), 0)
+		p.Do(p.Founder, merge.KeepListing{Keep: p.ownRoom, Other: p.sameRoom})
+		p.Equal(fmt.Sprint(p.listing(p.sameRoom).State, p.Stay(p.Lead).State), fmt.Sprint(core.RoomPaused, core.StateConfirmed))
+		p.Equal(p.listing(p.ownRoom).Blocks[0].Range, p.Dates)
+		expect.Len(p.T, storetest.Must(safety.Read(p.T.Context(), p.Founder, merge.SameBeds, p.nora)), 0)
 	},
 	"leaving closes the offers of both records": func(p *twice) {
 		p.merge()
-		p.do(p.founder, members.ChangeRoles{Person: p.nora, Org: "RA2"})
+		p.Do(p.Founder, members.ChangeRoles{Person: p.nora, Org: "RA2"})
 		for _, o := range p.offers(p.nora) {
-			p.equal(o.State, core.OfferClosed)
+			p.Equal(o.State, core.OfferClosed)
 		}
 	},
 	"subject access and erasing cover both records": func(p *twice) {
 		p.merge()
 		record := func() string {
-			return fmt.Sprint(*sure(held.ReadMember(p.t.Context(), p.founder, sure(assets.Builtin()), p.nora)))
+			return fmt.Sprint(*storetest.Must(held.ReadMember(p.T.Context(), p.Founder, storetest.Must(assets.Builtin()), p.nora)))
 		}
 		details := []string{"Nora Meadows", "nm@example.net", "Rose Cottage", "nora@example.org", "4 Invented Road"}
 		for _, want := range []bool{true, false} {
 			for _, detail := range details {
-				expect.Equal(p.t, strings.Contains(record(), detail), want, detail)
+				expect.Equal(p.T, strings.Contains(record(), detail), want, detail)
 			}
-			p.c.now = p.c.now.Add(time.Minute)
-			do(p.t, p.founder, amend.ErasePerson{Person: p.nora})
+			p.Clock.Time = p.Clock.Time.Add(time.Minute)
+			storetest.Do(p.T, p.Founder, amend.ErasePerson{Person: p.nora})
 		}
-		p.equal(p.contact(p.again), "|")
-		p.equal(p.signUp(secondSignUp).Accepted(), 0)
-		p.refuses(p.founder, merge.Undo{Duplicate: p.again}, "have been erased")
+		p.Equal(p.contact(p.again), "|")
+		p.Equal(importSignUps(p.Plan, secondSignUp).Accepted(), 0)
+		p.refuses(p.Founder, merge.Undo{Duplicate: p.again}, "have been erased")
 	},
 }
 
@@ -252,12 +253,35 @@ func TestUndoingAMergeGivesBothRoomsTheirOwnAddress(t *testing.T) {
 		if keepsOwn {
 			listing.Keep, listing.Other = listing.Other, listing.Keep
 		}
-		p.moveTo(listing.Other)
-		address := p.stay(p.lead).Address
-		p.do(p.founder, merge.Merge{Keep: p.nora, Duplicate: p.again})
-		p.do(p.founder, listing)
-		expect.NotEqual(t, p.stay(p.lead).Address, address)
-		p.do(p.founder, merge.Undo{Duplicate: p.again})
-		p.equal(p.stay(p.lead).Address, address)
+		moveGuestTo(p.Plan, listing.Other)
+		address := p.Stay(p.Lead).Address
+		p.Do(p.Founder, merge.Merge{Keep: p.nora, Duplicate: p.again})
+		p.Do(p.Founder, listing)
+		expect.NotEqual(t, p.Stay(p.Lead).Address, address)
+		p.Do(p.Founder, merge.Undo{Duplicate: p.again})
+		p.Equal(p.Stay(p.Lead).Address, address)
+	}
+}
+
+func TestSomeoneWhoSignsUpAgainIsStillStopped(t *testing.T) {
+	for _, erased := range []bool{false, true} {
+		p := &twice{Plan: storetest.NewPlan(t)}
+		isStopped := func(person core.ID) bool {
+			return slices.ContainsFunc(storetest.Must(safety.ReadAll(t.Context(), p.Lead, safety.Stops)), func(s safety.Stop) bool { return s.Person == person })
+		}
+		dev, earlier := p.add("Dev Driver", "RA2", core.RoleVolunteer), p.add("Dev Driver", "RXX", core.RoleVolunteer)
+		p.SetDay(-20)
+		p.Do(p.Lead, safety.StopPlacements{Subject: dev})
+		if erased {
+			p.Do(p.Founder, amend.ErasePerson{Person: dev})
+		}
+		again := p.add("DRIVER, Dév", "RTP", core.RoleVolunteer)
+		expect.Equal(t, isStopped(again), true)
+		expect.Equal(t, isStopped(earlier), false)
+		p.WantTask(p.Founder, "has signed up with the same name")
+
+		p.Do(p.Founder, safety.ResumePlacements{Subject: again, Note: "He is someone else."})
+		expect.Equal(t, isStopped(p.add("Devi Driver", "RA2", core.RoleVolunteer)), false)
+		expect.Equal(t, isStopped(again), false)
 	}
 }

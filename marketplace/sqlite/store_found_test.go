@@ -11,12 +11,13 @@ import (
 
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite"
+	"settle.example/settle/marketplace/sqlite/storetest"
 	"settle.example/settle/sync/identity"
 )
 
 func TestFoundingWritesARecoveryFile(t *testing.T) {
 	dir := t.TempDir()
-	foundIn(t, dir, &clock{now: time.Now()})
+	storetest.FoundIn(t, dir, &storetest.Clock{Time: time.Now()})
 	r, err := identity.ReadRecovery(filepath.Join(dir, sqlite.RecoveryName), "")
 	if err != nil {
 		t.Fatal(err)
@@ -31,7 +32,7 @@ func TestFilesAreForTheirOwnerAlone(t *testing.T) {
 		return // modes mean nothing there: the folder's own rights hold
 	}
 	dir := t.TempDir()
-	s := foundIn(t, dir, &clock{now: time.Now()})
+	s := storetest.FoundIn(t, dir, &storetest.Clock{Time: time.Now()})
 	if err := s.Backup(context.Background(), filepath.Join(dir, "b.backup"), nil); err != nil {
 		t.Fatal(err)
 	}
@@ -52,7 +53,7 @@ func TestFilesAreForTheirOwnerAlone(t *testing.T) {
 
 func TestFoundRefuses(t *testing.T) {
 	taken := t.TempDir()
-	foundIn(t, taken, &clock{now: time.Now()})
+	storetest.FoundIn(t, taken, &storetest.Clock{Time: time.Now()})
 	recovery := filepath.Join(t.TempDir(), "recovery.txt")
 	if err := os.WriteFile(recovery, []byte("another system's"), 0o600); err != nil {
 		t.Fatal(err)
@@ -71,11 +72,11 @@ func TestFoundRefuses(t *testing.T) {
 		"a path on a Windows network": {`\\server\share\settle`, func(*sqlite.Founding) {}, core.Unavailable},
 	} {
 		t.Run(name, func(t *testing.T) {
-			f := founding(time.Now())
+			f := storetest.Founding(time.Now())
 			c.change(&f)
 			s, err := sqlite.Found(context.Background(), c.dir, f, sqlite.Options{})
 			if err == nil {
-				closing(t, s)()
+				storetest.Closing(t, s)()
 				t.Fatal("it was founded")
 			}
 			wantSentence(t, err)
@@ -89,7 +90,7 @@ func TestFoundRefuses(t *testing.T) {
 // TestFoundingAgain founds in a folder in which a founding failed on its last step.
 func TestFoundingAgain(t *testing.T) {
 	dir := t.TempDir()
-	f := founding(time.Now())
+	f := storetest.Founding(time.Now())
 	f.Recovery = filepath.Join(dir, "no such folder", "recovery.txt")
 	if _, err := sqlite.Found(context.Background(), dir, f, sqlite.Options{}); err == nil {
 		t.Fatal("it was founded without its recovery file")
@@ -104,7 +105,7 @@ func TestFoundingAgain(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	closing(t, s)()
+	storetest.Closing(t, s)()
 }
 
 func TestOpenNothing(t *testing.T) {
@@ -117,7 +118,7 @@ func TestOpenNothing(t *testing.T) {
 
 func TestRecoveryFileIsReadable(t *testing.T) {
 	dir := t.TempDir()
-	foundIn(t, dir, &clock{now: time.Now()}, func(f *sqlite.Founding) { f.Passphrase = "four words to remember" })
+	storetest.FoundIn(t, dir, &storetest.Clock{Time: time.Now()}, func(f *sqlite.Founding) { f.Passphrase = "four words to remember" })
 	path := filepath.Join(dir, sqlite.RecoveryName)
 	if _, err := identity.ReadRecovery(path, ""); err == nil {
 		t.Error("the file opens without its passphrase")

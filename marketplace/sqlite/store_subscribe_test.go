@@ -12,6 +12,7 @@ import (
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite"
+	"settle.example/settle/marketplace/sqlite/storetest"
 )
 
 // patience is how long a test waits for what must come before it says that it did not.
@@ -33,8 +34,8 @@ func await(t *testing.T, changes <-chan core.Change, want func(core.Change) bool
 }
 
 func TestRaceSubscribersHearOfChanges(t *testing.T) {
-	dir, c := t.TempDir(), &clock{now: time.Now()}
-	s := foundIn(t, dir, c)
+	dir, c := t.TempDir(), &storetest.Clock{Time: time.Now()}
+	s := storetest.FoundIn(t, dir, c)
 	changes := make(chan core.Change, 100)
 	cancel := s.Subscribe(func(c core.Change) { changes <- c })
 	homeOf := func(id core.ID) func(core.Change) bool {
@@ -42,14 +43,14 @@ func TestRaceSubscribersHearOfChanges(t *testing.T) {
 			return slices.Contains(c.Subjects, id) && slices.Contains(c.Kinds, core.AggregateHome)
 		}
 	}
-	await(t, changes, homeOf(do(t, s, pair()).Began[0]))
+	await(t, changes, homeOf(storetest.Do(t, s, pair()).Began[0]))
 
 	other, err := sqlite.Open(context.Background(), dir, sqlite.Options{Now: c.Now})
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer other.Close()
-	await(t, changes, homeOf(do(t, other, pair()).Began[1]))
+	await(t, changes, homeOf(storetest.Do(t, other, pair()).Began[1]))
 
 	out, err := childCommand("act-once", dir).CombinedOutput()
 	if err != nil {
@@ -61,7 +62,7 @@ func TestRaceSubscribersHearOfChanges(t *testing.T) {
 	for len(changes) > 0 {
 		<-changes
 	}
-	do(t, s, pair())
+	storetest.Do(t, s, pair())
 	if len(changes) > 0 {
 		t.Error("a cancelled subscription goes on")
 	}
@@ -75,19 +76,19 @@ func childCommand(act, dir string) *exec.Cmd {
 }
 
 func TestRaceManyChangesAreEverything(t *testing.T) {
-	s, _ := found(t)
+	s, _ := storetest.Found(t)
 	changes := make(chan core.Change, 100)
 	defer s.Subscribe(func(c core.Change) { changes <- c })()
 	var many []command.Command
 	for range 600 {
 		many = append(many, rooms.AddHome{LodgerLimit: 1, Address: "1 Mill Lane"})
 	}
-	do(t, s, command.Batch{Commands: many})
+	storetest.Do(t, s, command.Batch{Commands: many})
 	await(t, changes, func(c core.Change) bool { return len(c.Subjects) == 0 })
 }
 
 func TestRaceSubscribersMayCancelFromWithin(t *testing.T) {
-	s, _ := found(t)
+	s, _ := storetest.Found(t)
 	calls := make(chan struct{}, 10)
 	var cancel func()
 	ready := make(chan struct{})
@@ -97,8 +98,8 @@ func TestRaceSubscribersMayCancelFromWithin(t *testing.T) {
 		calls <- struct{}{}
 	})
 	close(ready)
-	do(t, s, pair())
-	do(t, s, pair())
+	storetest.Do(t, s, pair())
+	storetest.Do(t, s, pair())
 	if len(calls) != 1 {
 		t.Errorf("it was called %d times", len(calls))
 	}

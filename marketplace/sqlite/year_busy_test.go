@@ -15,15 +15,18 @@ import (
 
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/imports"
 	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/members/merge"
 	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite"
+	"settle.example/settle/marketplace/sqlite/storetest"
 	"settle.example/settle/marketplace/volunteers"
 )
 
@@ -109,7 +112,7 @@ type week struct {
 	weekModel
 	listener
 	t             *testing.T
-	clock         *clock
+	clock         *storetest.Clock
 	diary, broken []string
 	saved         map[string]int // by command
 
@@ -125,8 +128,8 @@ type week struct {
 	exchanges         int // that brought the coordinator something new
 }
 
-func (w *week) now() core.Instant { return core.InstantOf(w.clock.now) }
-func (w *week) today() core.Date  { return core.DateOf(w.clock.now) }
+func (w *week) now() core.Instant { return core.InstantOf(w.clock.Time) }
+func (w *week) today() core.Date  { return core.DateOf(w.clock.Time) }
 
 func (w *week) chance(percent int) bool { return w.IntN(100) < percent }
 
@@ -168,7 +171,7 @@ var weekTrusts = []string{"RXX", "RTP"}
 func (w *week) begin() {
 	w.weekModel, w.heads = newWeekModel(), map[core.DeviceID]uint64{}
 	w.listener = listener{beliefs: map[core.ID]belief{}, proposals: map[core.ID]belief{}}
-	store, clock := found(w.t)
+	store, clock := storetest.Found(w.t)
 	w.clock, w.coordinator = clock, &colleague{name: "Maya", org: "RA2", roles: core.RoleCoordinator}
 	w.connect(w.coordinator, store)
 	const helps = core.RoleHost | core.RoleVolunteer
@@ -210,7 +213,7 @@ func (w *week) duplicate() *colleague { return w.hosts[5] }
 
 func (w *week) join(name, org string, roles core.Roles) *colleague {
 	c := &colleague{name: name, org: org, roles: roles}
-	w.connect(c, invite(w.t, w.coordinator.store, w.clock, w.t.TempDir(), name, org, roles))
+	w.connect(c, storetest.Invite(w.t, w.coordinator.store, w.clock, w.t.TempDir(), name, org, roles))
 	return c
 }
 
@@ -218,7 +221,7 @@ func (w *week) connect(c *colleague, store *sqlite.Store) {
 	expect.NoError(w.t, sqlite.Volatile(store))
 	c.store, c.shared, w.people = store, -1, append(w.people, c)
 	w.share(c)
-	c.id = sure(store.Me(w.t.Context())).Person
+	c.id = storetest.Must(store.Me(w.t.Context())).Person
 }
 
 // furnish gives a host a number, a room and an offer, and usually an approval.
@@ -262,7 +265,7 @@ func (w *week) play() {
 	}
 	w.shareAll()
 	for _, c := range w.computers() {
-		expect.Equal(w.t, digest(w.t, c.store), digest(w.t, w.coordinator.store), c.name)
+		expect.Equal(w.t, storetest.Digest(w.t, c.store), storetest.Digest(w.t, w.coordinator.store), c.name)
 	}
 }
 
@@ -295,7 +298,7 @@ func (w *week) followTask() {
 
 func (w *week) passDay() {
 	w.sleep()
-	w.clock.set(w.today() + 1)
+	w.clock.SetDay(w.today() + 1)
 	w.diary = append(w.diary, "It is "+w.today().Long())
 }
 
@@ -327,23 +330,23 @@ func (w *week) must(by *colleague, command command.Command) (began core.ID) {
 }
 
 // save runs a command without sharing.
-func (w *week) save(by *colleague, theCommand command.Command) (command.Receipt, error) {
-	if w.neglects(by, theCommand) {
+func (w *week) save(by *colleague, cmd command.Command) (command.Receipt, error) {
+	if w.neglects(by, cmd) {
 		return command.Receipt{}, nil
 	}
 	if !w.telling {
-		w.clock.now = w.clock.now.Add(5 * time.Second)
+		w.clock.Time = w.clock.Time.Add(5 * time.Second)
 	}
-	r, err := by.store.Do(w.t.Context(), theCommand)
+	r, err := by.store.Do(w.t.Context(), cmd)
 	if err != nil && core.CodeOf(err) == "internal" {
-		w.t.Fatalf("%s: %s: %v", by.name, w.describe(theCommand), err)
+		w.t.Fatalf("%s: %s: %v", by.name, w.describe(cmd), err)
 	}
 	if len(r.Refs) == 0 {
 		return r, err
 	}
-	w.saved[commandName(theCommand)]++
-	w.diary = append(w.diary, by.name+": "+w.describe(theCommand))
-	w.note(by, theCommand, r)
+	w.saved[commandName(cmd)]++
+	w.diary = append(w.diary, by.name+": "+w.describe(cmd))
+	w.note(by, cmd, r)
 	by.shared = -1
 	return r, nil
 }
@@ -370,7 +373,7 @@ func (w *week) share(c *colleague) {
 	if c.shared == w.exchanges {
 		return
 	}
-	for hub, n := w.coordinator.store, 0; c.store != hub && carry(w.t, c.store, hub).Entries+carry(w.t, hub, c.store).Entries > 0; n++ {
+	for hub, n := w.coordinator.store, 0; c.store != hub && storetest.Carry(w.t, c.store, hub).Entries+storetest.Carry(w.t, hub, c.store).Entries > 0; n++ {
 		if n == 20 {
 			w.t.Fatalf("%s's computer never stops writing", c.name)
 		}
@@ -398,7 +401,7 @@ func (w *week) observe() {
 		for _, c := range w.people {
 			if c.store != nil && v.Head(c.store.Device()) > w.heads[c.store.Device()] {
 				device := c.store.Device()
-				fresh = append(fresh, sure(v.(command.PastView).Written(device, w.heads[device]+1, v.Head(device)))...)
+				fresh = append(fresh, storetest.Must(v.(command.PastView).Written(device, w.heads[device]+1, v.Head(device)))...)
 				w.heads[device] = v.Head(device)
 			}
 		}
@@ -424,7 +427,7 @@ func (w *week) observe() {
 
 func (w *week) reread(v command.View, id core.ID) {
 	if g := w.guest(id); g != nil {
-		g.Arrival = sure(v.Arrival(id))
+		g.Arrival = storetest.Must(v.Arrival(id))
 	} else if r, err := v.Room(id); err == nil {
 		w.rooms[id] = r
 	} else if o, err := v.Offer(id); err == nil {
@@ -462,4 +465,159 @@ func inOrder[T any](all map[core.ID]T) (values []T) {
 		values = append(values, all[id])
 	}
 	return values
+}
+
+// If any one lead stops working without notice, every guest's pack and first call still reach someone who is working. That
+// needs another lead at her trust, who is neither her host nor kept from her.
+
+// loseALead gives a trust a second lead, and then lets either of them do nothing at all.
+func (w *week) loseALead() {
+	org := anyOf(w, weekTrusts...)
+	leads := []*colleague{w.leads[org], w.join("Bea", org, core.RoleLead)}
+	w.shareAll()
+	w.Shuffle(len(leads), func(i, j int) { leads[i], leads[j] = leads[j], leads[i] })
+	absent, working := leads[0], leads[1]
+	var expected []*weekGuest
+	for range 3 {
+		expected = append(expected, w.expectGuestOf(absent))
+	}
+	for range 12 {
+		w.clock.SetDay(w.today() + 1)
+		w.diary = append(w.diary, "It is "+w.today().Long()+", and "+absent.name+" is away")
+		w.share(working)
+		tasks := where(w.tasks(working), func(t command.Task) bool { return t.Quiet == "" })
+		for _, g := range expected {
+			w.checkCover(g, absent, where(tasks, func(t command.Task) bool { return t.About == g.ID }))
+		}
+	}
+}
+
+// expectGuestOf gives a guest a hotel or a room, and may leave her calls to a pastoral contact who does not make them either.
+func (w *week) expectGuestOf(lead *colleague) *weekGuest {
+	c := w.newScene().recordArrival()
+	c.Facts.Org, c.Facts.At, c.Facts.Nights = lead.org, w.landing(w.today()+core.Date(2+w.IntN(4))), 28
+	g := w.guest(w.must(lead, c))
+	w.attempt(lead, arrivals.NameTeam{Arrival: g.ID, Role: core.TeamLead, Person: lead.id})
+	if w.chance(40) {
+		w.attempt(lead, arrivals.NameTeam{Arrival: g.ID, Role: core.TeamPastoral, Person: anyOf(w, lead, w.node).id})
+	}
+	if w.chance(60) {
+		room, _ := w.newRoomOf(&colleague{org: lead.org}, lead)
+		stay := w.attempt(lead, bookings.RequestBooking{Room: room, Arrivals: []core.ID{g.ID}, Dates: w.nightsOf(g)})
+		w.attempt(lead, bookings.AcceptBooking{Booking: stay})
+		w.attempt(lead, bookings.ConfirmBooking{Booking: stay})
+	}
+	if !slices.ContainsFunc(w.staysOf(g), isFirm) {
+		w.must(lead, arrivals.Arrange{Arrival: g.ID, Gap: core.GapBed})
+	}
+	return g
+}
+
+func (w *week) checkCover(g *weekGuest, absent *colleague, tasks []command.Task) {
+	lands := g.Facts.At.Date()
+	workingDays := func(after, until core.Date) (n int) {
+		for day := after + 1; day <= until; day++ {
+			if day.IsWorkingDay() {
+				n++
+			}
+		}
+		return n
+	}
+	has := func(title string) bool {
+		return slices.ContainsFunc(tasks, func(t command.Task) bool {
+			return strings.Contains(t.Title, title) && strings.Contains(t.Detail, absent.name)
+		})
+	}
+	isLastChance := w.today() < lands && workingDays(w.today(), lands-2) == 0 // she may fly on the day before she lands
+	if isLastChance && !has("arrival pack") {
+		w.breaks("cover", "%s flies without a pack, and only %s was asked to send it", w.nameOf(g.ID), absent.name)
+	}
+	if workingDays(lands, w.today()) >= 3 && !has("has arrived safely") {
+		w.breaks("cover", "%s landed 3 working days ago, and only %s was asked to phone", w.nameOf(g.ID), absent.name)
+	}
+	if w.today() == lands+1 && has("has arrived safely") {
+		w.breaks("cover", "a colleague is asked to phone %s before %s has had the chance", w.nameOf(g.ID), absent.name)
+	}
+	w.saved["a day of cover"]++
+}
+
+// A plot is a few commands about the same people, which chance would seldom put in a row. Each history has one. A plot
+// checks nothing itself, and any of its commands may be refused.
+var weekPlots = []func(*week){(*week).reportHost, (*week).stopDriver, (*week).mergeBeds}
+
+func (w *week) attempt(by *colleague, command command.Command) (began core.ID) {
+	if r, _ := w.do(by, command); len(r.Began) > 0 {
+		began = r.Began[0]
+	}
+	return began
+}
+
+func (w *week) newGuest() (*weekGuest, *colleague) {
+	c := w.newScene().recordArrival()
+	c.Facts.At = w.landing(w.today() + 12)
+	return w.guest(w.must(w.leads[c.Facts.Org], c)), w.leads[c.Facts.Org]
+}
+
+func (w *week) book(g *weekGuest, r *core.Room) core.ID {
+	id := w.attempt(w.leads[g.Facts.Org], bookings.RequestBooking{Room: r.ID, Arrivals: []core.ID{g.ID}, Dates: w.nightsOf(g)})
+	w.attempt(w.leads[r.Facts.HostOrg], bookings.AcceptBooking{Booking: id})
+	w.shareAll()
+	w.attempt(w.leads[g.Facts.Org], bookings.ConfirmBooking{Booking: id})
+	return id
+}
+
+func (w *week) delay(g *weekGuest) {
+	facts, personal := g.Facts, g.personal
+	facts.At, personal.Flight = w.landing(facts.At.Date()), w.unique("VS1%03d")
+	w.attempt(w.leads[facts.Org], arrivals.ChangeArrival{Arrival: g.ID, Facts: facts, Personal: &personal})
+}
+
+func (w *week) reportHost() {
+	s := w.newScene()
+	room := s.roomThat(func(r *core.Room) bool { return hasComputer(w.hostOf(r)) && !w.hostOf(r).stopped })
+	if s.impossible {
+		return
+	}
+	g, lead := w.newGuest()
+	host, stay, longer := w.hostOf(room), w.book(g, room), w.nightsOf(g)
+	longer.To += 2
+	w.attempt(lead, bookings.ProposeChange{Booking: stay, Side: core.SideGuest, Dates: longer})
+	w.attempt(lead, safety.Report{Booking: stay, Kind: safety.KindSafety, Text: w.words()})
+	w.attempt(host, bookings.AnswerChange{Booking: stay, Agree: true})
+	w.delay(g)
+	w.attempt(lead, bookings.CancelBooking{Booking: stay, Side: core.SideGuest})
+	w.attempt(w.coordinator, anyOf[command.Command](w,
+		members.ChangeRoles{Person: host.id, Org: g.Facts.Org, Roles: host.roles | core.RoleLead},
+		safety.ResumePlacements{Subject: host.id, Note: w.words()}))
+}
+
+func (w *week) stopDriver() {
+	g, lead := w.newGuest()
+	driver := w.newScene().memberWho(func(c *colleague) bool { return isCurrent(c) && !c.stopped && c.org == w.node.org })
+	facts := w.offerOf(driver)
+	facts.Kind = core.OfferPickup
+	pickup := w.attempt(lead, volunteers.AskVolunteer{Offer: w.attempt(w.leads[driver.org], volunteers.MakeOffer{Facts: facts}), Arrival: g.ID})
+	w.attempt(w.leads[driver.org], volunteers.AcceptPairing{Pairing: pickup})
+	w.attempt(lead, safety.StopPlacements{Subject: driver.id})
+	w.delay(g)
+}
+
+func (w *week) mergeBeds() {
+	s, duplicate := w.newScene(), w.duplicate()
+	other := s.roomThat(func(r *core.Room) bool { return w.hostOf(r) == duplicate })
+	keep := s.roomThat(func(r *core.Room) bool { return w.hostOf(r) != duplicate && w.hostOf(r).org == duplicate.org })
+	if s.impossible {
+		return
+	}
+	first, _ := w.newGuest()
+	w.book(first, other)
+	w.attempt(w.coordinator, merge.Merge{Keep: w.hostOf(keep).id, Duplicate: duplicate.id})
+	if clashAlready(w.rooms[keep.ID], w.rooms[other.ID]) {
+		return
+	}
+	w.attempt(w.coordinator, merge.KeepListing{Keep: keep.ID, Other: other.ID})
+	w.shareAll()
+	w.attempt(w.coordinator, rooms.OpenDates{Room: keep.ID, Ranges: []core.Range{w.nightsOf(first)}})
+	second, _ := w.newGuest()
+	w.book(second, keep)
 }

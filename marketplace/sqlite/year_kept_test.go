@@ -18,6 +18,7 @@ import (
 	"settle.example/settle/marketplace/pack"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite"
+	"settle.example/settle/marketplace/sqlite/storetest"
 	"settle.example/settle/marketplace/today"
 	"settle.example/settle/marketplace/volunteers"
 	"settle.example/settle/marketplace/volunteers/match"
@@ -85,7 +86,7 @@ func (w *week) noteSecrets(by *colleague, command command.Command, r command.Rec
 	case safety.CorrectIncident: // the report was about someone else
 		for _, host := range w.hosts {
 			for i, s := range host.secrets {
-				if !c.Booking.IsZero() && s.text == sure(safety.Read(w.t.Context(), by.store, safety.IncidentByID, c.Incident)).Text {
+				if !c.Booking.IsZero() && s.text == storetest.Must(safety.Read(w.t.Context(), by.store, safety.IncidentByID, c.Incident)).Text {
 					host.secrets[i].about = []core.ID{c.Booking}
 				}
 			}
@@ -160,7 +161,7 @@ func (w *week) noteEntries(fresh []*core.Entry) {
 }
 
 func (w *week) checkSealedKinds() {
-	for _, kind := range sure(sqlite.SealedKinds(w.t.Context(), w.coordinator.store)) {
+	for _, kind := range storetest.Must(sqlite.SealedKinds(w.t.Context(), w.coordinator.store)) {
 		if !slices.Contains(sealedAboutGuests, kind) && !slices.Contains(sealedOtherwise, kind) {
 			w.t.Errorf("%s has an encrypted part: add it to sealedAboutGuests or sealedOtherwise", kind)
 		}
@@ -175,9 +176,9 @@ func (w *week) checkKeptAway(emails map[core.ID]string) {
 		places := map[string]string{}
 		if hasComputer(c) {
 			places = w.pagesOf(c)
-			places["keys"] = sure(sqlite.EverythingOpened(w.t.Context(), c.store))
+			places["keys"] = storetest.Must(sqlite.EverythingOpened(w.t.Context(), c.store))
 			for _, e := range c.closedTo {
-				if sure(sqlite.CanOpen(w.t.Context(), c.store, e.Ref)) {
+				if storetest.Must(sqlite.CanOpen(w.t.Context(), c.store, e.Ref)) {
 					w.breaks("kept away", "%s can decrypt %s by %s, on %s", c.name, e.Kind, w.authorOf(e).name, w.nameOf(core.RecordOf(e.Subject, e.Fact)))
 				}
 			}
@@ -217,7 +218,7 @@ func (w *week) pagesOf(c *colleague) map[string]string {
 	for _, g := range where(w.guests, func(g *weekGuest) bool { return g.keptFrom[c] }) {
 		show(s.ArrivalDetail(ctx, g.ID))
 		show(s.Journey(ctx, g.ID))
-		if p, err := pack.Read(ctx, s, g.ID, w.clock.now); err == nil {
+		if p, err := pack.Read(ctx, s, g.ID, w.clock.Time); err == nil {
 			show(p.Document(), nil)
 		}
 		for _, b := range w.staysOf(g) {

@@ -14,6 +14,7 @@ import (
 	"settle.example/settle/marketplace/pack"
 	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/rooms"
+	"settle.example/settle/marketplace/sqlite/storetest"
 )
 
 // TestLateGuests draws the stays that a busy week seldom has time for: late, kept, shared and followed by a second room. It
@@ -47,7 +48,7 @@ func TestLateGuests(t *testing.T) {
 		w.exportAsPlanned(lead)
 		w.checkStories()
 		w.tellEveryone()
-		w.clock.set(w.today() + 65)
+		w.clock.SetDay(w.today() + 65)
 		w.expectPaid(parties, promised, w.exportAsPlanned(lead))
 	})
 	expect.AtLeast(t, read["a trust's share"], 50)
@@ -114,10 +115,10 @@ func (w *week) exportAsPlanned(lead *colleague) map[core.ID]core.Pence {
 			continue
 		}
 		w.share(lead)
-		for _, a := range sure(payment.ReadMonth(ctx, lead.store, lead.org, day, w.today())).Additions {
+		for _, a := range storetest.Must(payment.ReadMonth(ctx, lead.store, lead.org, day, w.today())).Additions {
 			w.attempt(lead, bookings.MarkArrived{Booking: a.Booking, On: a.FirstNight, AsPlanned: true})
 		}
-		for _, row := range sure(payment.ReadMonth(ctx, lead.store, lead.org, day, w.today())).List.Rows {
+		for _, row := range storetest.Must(payment.ReadMonth(ctx, lead.store, lead.org, day, w.today())).List.Rows {
 			if !row.Adjusts {
 				paid[row.Booking] += row.Owed
 			}

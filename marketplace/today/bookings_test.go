@@ -3,9 +3,11 @@ package today_test
 import (
 	"testing"
 
+	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/amend"
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/notice"
 	"settle.example/settle/marketplace/rooms"
@@ -191,4 +193,41 @@ func TestAPhoneCallSaysWhoToRing(t *testing.T) {
 		{"a stopped volunteer", func(*home) { a.ForCoordinator = true }, "Ask a coordinator to contact Sam"},
 		{"a room that cannot be read", func(*home) { a.Room = someID }, "Please phone the host or volunteer"},
 	})
+}
+
+func TestWhoGetsABookingsTasks(t *testing.T) {
+	c := newColleagues(t)
+	now, bothSides := c.Instant(), []string{"guest's lead", "host"}
+	type row = today.Booking
+	change := func(by core.Side) []today.Change { return []today.Change{{By: by, Deadline: now + 1}} }
+	for name, x := range map[string]struct {
+		state  core.BookingState
+		inDays int
+		edit   func(*row)
+		want   []string
+	}{
+		"a request":                   {core.StateRequested, 40, func(*row) {}, tasksFor(command.TaskAnswerRequest, "host")},
+		"for a room without a host":   {core.StateRequested, 40, func(b *row) { b.Host = core.ID{} }, tasksFor(command.TaskAnswerRequest, "host's lead")},
+		"a request that has expired":  {core.StateRequested, 40, func(b *row) { b.Deadline = now - 1 }, nil},
+		"accepted":                    {core.StateAccepted, 40, func(*row) {}, tasksFor(command.TaskConfirmBooking, "guest's lead")},
+		"accepted, then suspended":    {core.StateAccepted, 40, func(b *row) { b.Suspended = true }, nil},
+		"accepted by a host who left": {core.StateAccepted, 40, func(b *row) { b.HostLeft = true }, nil},
+		"not confirmed in time":       {core.StateAccepted, 40, func(b *row) { b.Deadline, b.Held = now-1, true }, tasksFor(command.TaskReleaseNights, "host")},
+		"double-booked":               {core.StateConflict, 40, func(*row) {}, tasksFor(command.TaskConflict, bothSides...)},
+		"the lead proposes a change":  {core.StateConfirmed, 40, func(b *row) { b.Changes = change(core.SideGuest) }, tasksFor(command.TaskAnswerChange, "host")},
+		"the host proposes a change":  {core.StateConfirmed, 40, func(b *row) { b.Changes = change(core.SideHost) }, tasksFor(command.TaskAnswerChange, "guest's lead")},
+		"right to rent, 28 days":      {core.StateConfirmed, 28, func(b *row) { b.NeedsCheck = true }, tasksFor(command.TaskRightToRent, "host")},
+		"too early for that check":    {core.StateConfirmed, 29, func(b *row) { b.NeedsCheck = true }, nil},
+		"no address yet":              {core.StateConfirmed, 2, func(b *row) { b.HasHome = true }, tasksFor(command.TaskAwaitAddress, "guest's lead")},
+		"due today":                   {core.StateConfirmed, 0, func(*row) {}, nil},
+		"due yesterday":               {core.StateConfirmed, -1, func(*row) {}, tasksFor(command.TaskMarkArrived, bothSides...)},
+		"due to leave tomorrow":       {core.StateArrived, -27, func(b *row) { b.ArrivedOn = b.Dates.From }, nil},
+		"due to leave today":          {core.StateArrived, -28, func(b *row) { b.ArrivedOn = b.Dates.From }, tasksFor(command.TaskMarkLeft, bothSides...)},
+	} {
+		t.Run(name, func(t *testing.T) {
+			b := row{ID: core.ID{1}, Host: c.host, HostOrg: "RA2", GuestOrg: "RXX", State: x.state, Dates: c.Stay(x.inDays, 28), Deadline: now + 1}
+			x.edit(&b)
+			expect.Equal(t, c.whose(today.Rows{Bookings: []row{b}}), x.want)
+		})
+	}
 }

@@ -7,6 +7,7 @@ import (
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/notice/coming"
 	"settle.example/settle/marketplace/today"
 )
 
@@ -42,4 +43,14 @@ func TestARightToRentCheckOutlastsThePlannedStay(t *testing.T) {
 		}}}
 		expect.Equal(t, today.AgendaOf(landlord{newLead(t)}, &rows, today.Query{Kind: command.TaskRightToRent}).TotalTasks, want)
 	}
+}
+
+func TestNobodyIsAskedWhetherADelayedGuestHasArrived(t *testing.T) {
+	c := newColleagues(t)
+	b := today.Booking{ID: core.ID{1}, Host: c.host, HostOrg: "RA2", GuestOrg: "RXX", State: core.StateConfirmed, Dates: c.Stay(-1, 28)}
+	delayed := coming.Plan{
+		ID: b.ID, Person: c.host, Room: core.ID{2}, State: coming.Confirmed, Dates: b.Dates, Guests: []coming.Guest{{Lands: core.LandingOn(c.Today() + 3)}},
+	}
+	rows := today.Rows{Bookings: []today.Booking{b}, Plans: []coming.Plan{delayed}}
+	expect.Equal(t, today.AgendaOf(desk{view: c.all["host"].View()}, &rows, today.Query{Kind: command.TaskMarkArrived}).TotalTasks, 0)
 }

@@ -171,3 +171,15 @@ func TestADeadlineAtTheEndOfADayHasNoTime(t *testing.T) {
 		{"midday", request(at(5, 12)), "by 20 January 2027, 12:00, or"},
 	})
 }
+
+func TestTheLineAboutBeds(t *testing.T) {
+	line := func(h *home) string {
+		l := today.AgendaOf(h, &h.Rows, today.Query{Summary: true}).Lines[0]
+		return l.Title + "[" + l.Button + "]"
+	}
+	checkText(t, line, gap(core.GapBed, command.CauseCancelled), homeCases{
+		{"far ahead", asIs, "1 person needs a bed[Find beds]"},
+		{"soon", func(h *home) { h.Gaps[0].Nights.From = friday + 10 }, "in the next 3 weeks"},
+		{"requested", func(h *home) { h.Requested = map[core.ID][]core.Range{h.ada: {fortnight}} }, "waiting for a host[View list]"},
+	})
+}

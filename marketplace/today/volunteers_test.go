@@ -1,8 +1,10 @@
 package today_test
 
 import (
+	"strings"
 	"testing"
 
+	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
@@ -117,4 +119,36 @@ func TestWhenASearchForAVolunteerNeedsALead(t *testing.T) {
 			h.listGap(core.GapPickup, command.CauseNone)
 		}, "has no pickup … Everyone declined. … never is needed"},
 	})
+}
+
+func TestADriversTasks(t *testing.T) {
+	c := newColleagues(t)
+	const day = 24 * 3600
+	now := c.Instant()
+	type row = today.Pairing
+	for name, x := range map[string]struct {
+		pickup row
+		away   []core.Range
+		want   core.TaskKind
+	}{
+		"asked":                   {pickup: row{State: core.PairingAsked, At: now + 9*day, Deadline: now + 1}, want: command.TaskAnswerPairing},
+		"the request has expired": {pickup: row{State: core.PairingAsked, At: now + 9*day, Deadline: now - 1}},
+		"answered, and waiting":   {pickup: row{State: core.PairingAsked, At: now + 9*day, Deadline: now + 1, Consented: true}},
+		"accepted":                {pickup: row{State: core.PairingAccepted, At: now + 2*day, Noted: true}},
+		"without a phone number":  {pickup: row{State: core.PairingAccepted, At: now + 2*day}, want: "give_phone"},
+		"away on the day":         {row{State: core.PairingAccepted, At: now + 2*day, Noted: true}, []core.Range{c.Stay(2, 1)}, "away_for_help"},
+		"it was yesterday":        {pickup: row{State: core.PairingAccepted, At: now - day}, want: command.TaskFinishPairing},
+	} {
+		t.Run(name, func(t *testing.T) {
+			x.pickup.ID, x.pickup.Volunteer, x.pickup.Kind = core.ID{1}, c.host, core.OfferPickup
+			rows := today.Rows{Pairings: []row{x.pickup}}
+			rows.Workload.Away = x.away
+			var kinds []string
+			for _, task := range c.tasksOf("host", rows) {
+				kinds = append(kinds, string(task.Kind))
+				expect.Contains(t, task.Title, "Adaeze")
+			}
+			expect.Equal(t, strings.Join(kinds, " "), string(x.want))
+		})
+	}
 }

@@ -9,10 +9,12 @@ import (
 	"net"
 	"net/http"
 	"net/url"
+	"slices"
 	"strings"
 	"sync"
 	"testing"
 	"testing/iotest"
+	"time"
 
 	"settle.example/settle/sync/gossip"
 )
@@ -240,5 +242,26 @@ func TestAddresses(t *testing.T) {
 		if err := gossip.CheckAddress(bad); err == nil {
 			t.Errorf("%q was taken", bad)
 		}
+	}
+}
+
+// A machine behind a proxy that opens no port replicates fully.
+func TestBehindProxy(t *testing.T) {
+	all := newMembers(0, 1)
+	node := open(t, loopback(0, all))
+	defer stop(t, node.node)
+	p := newProxy(t)
+	c := loopback(1, all)
+	c.Listen, c.Network = "", &gossip.TCP{Proxy: p.url(nil)}
+	c.Peers = []gossip.Address{{Address: node.node.Address()}}
+	behind := open(t, c)
+	defer stop(t, behind.node)
+	node.act(t)
+	behind.act(t)
+	eventually(t, 10*time.Second, "equal logs", func() bool { return equal(2, node, behind) })
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if !slices.Contains(p.asked, node.node.Address()) {
+		t.Errorf("the proxy was asked for %v", p.asked)
 	}
 }

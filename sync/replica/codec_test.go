@@ -143,3 +143,42 @@ func TestWordsForLogs(t *testing.T) {
 		t.Error("what nobody knows has words")
 	}
 }
+
+func FuzzFrame(f *testing.F) {
+	for _, frame := range corpus(f) {
+		f.Add(frame)
+	}
+	f.Fuzz(func(t *testing.T, frame []byte) {
+		err := replica.Decode(frame)
+		if err != nil && err.Error() == "" {
+			t.Error("an error without a sentence")
+		}
+		if runs, err := replica.UnpackRuns(frame); err == nil {
+			if _, err := replica.PackRuns(runs); err != nil {
+				t.Errorf("runs that were decoded do not encode: %v", err)
+			}
+		}
+	})
+}
+
+func FuzzReadFrame(f *testing.F) {
+	for _, frame := range corpus(f) {
+		f.Add(frame)
+	}
+	f.Fuzz(func(t *testing.T, stream []byte) {
+		r := bytes.NewReader(stream)
+		for {
+			at := len(stream) - r.Len()
+			frame, err := replica.ReadFrame(r)
+			if err != nil {
+				if !errors.Is(err, io.EOF) && !errors.Is(err, io.ErrUnexpectedEOF) && !errors.Is(err, replica.ErrFrame) {
+					t.Errorf("%v", err)
+				}
+				return
+			}
+			if !bytes.Equal(frame, stream[at:at+len(frame)]) {
+				t.Error("a frame is not what stood in the stream")
+			}
+		}
+	})
+}

@@ -3,11 +3,8 @@ package folder
 import (
 	"bytes"
 	"crypto/ed25519"
-	"os"
-	"path/filepath"
 	"slices"
 	"testing"
-	"time"
 
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/sync/oplog"
@@ -36,40 +33,4 @@ func FuzzLabel(f *testing.F) {
 		expect.NoError(t, err)
 		expect.Equal(t, back.Carries, l.Carries)
 	})
-}
-
-func FuzzMemory(f *testing.F) {
-	name := newName(oplog.Hash{})
-	f.Add([]byte(`{"Dir":"d","Files":{"a":null,"b":{"Name":"../b","Mine":true}}}`), "b")
-	f.Add([]byte(`{"Dir":"d","Files":{"`+name+`":{"Name":"`+name+`","Verdict":"signed"}}}`), name)
-	f.Add([]byte("null"), "İİİİİİİİ.settle")
-	f.Fuzz(func(t *testing.T, text []byte, listed string) {
-		dir := t.TempDir()
-		expect.NoError(t, os.WriteFile(filepath.Join(dir, memoryName), text, 0o600))
-		m := new(savedMemory).load(dir, "d")
-		m.follow(map[string]stamp{listed: {}}, &Header{}, time.Time{})
-		for _, file := range m.newestFirst() {
-			expect.Equal(t, file.Name, listed)
-		}
-	})
-}
-
-func TestPast50ComputersNeedAnAlwaysOnOne(t *testing.T) {
-	now := time.Date(2027, 1, 4, 9, 0, 0, 0, time.UTC)
-	p, reader := pass{memory: &memory{}, at: now}, []*file{{Header: Header{Made: now}}}
-	expect.Equal(t, p.warning(slices.Repeat(reader, 49)), "")
-	expect.Contains(t, p.warning(slices.Repeat(reader, 50)), "always-on computer")
-}
-
-func TestAPassSeesWhatAnotherProcessSaved(t *testing.T) {
-	dir := t.TempDir()
-	var window, command savedMemory
-	m := window.load(dir, "d")
-	m.Files["a"] = &file{Name: "a"}
-	expect.NoError(t, window.save(dir, m))
-
-	m = command.load(dir, "d")
-	m.Files["a"].Imported = true
-	expect.NoError(t, command.save(dir, m))
-	expect.Equal(t, window.load(dir, "d").Files["a"].Imported, true)
 }

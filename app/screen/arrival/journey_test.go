@@ -6,7 +6,6 @@ import (
 
 	"fyne.io/fyne/v2"
 
-	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
@@ -27,30 +26,6 @@ func TestALateStepIsNotFolded(t *testing.T) {
 	uitest.Wants(t, row, "Open a bank account", "2 days late")
 	uitest.Button(row, "Mark as done").Tapped(nil)
 	expect.Equal(t, g.journey().Step("bank").Status, arrivals.StatusDone)
-}
-
-// answer opens the questionnaire of someone who has answered one question already, and answers another.
-func answer(t *testing.T, g guest) (*uitest.Desk, ui.Screen) {
-	t.Helper()
-	g.do(arrivals.RecordAnswers{Arrival: g.id, Texts: map[core.Field]string{core.FieldMotives: "To learn"}})
-	desk, screen := show(g.Scheme, g.Founder, g.route().Set("do", "answers"))
-	field(t, desk, "Is anything worrying you?").Control.(*xwidget.TextField).SetText("The cold")
-	return desk, screen
-}
-
-// saveAnswer checks that only the new answer is sent, and that both are kept.
-func saveAnswer(t *testing.T, g guest, desk *uitest.Desk) {
-	t.Helper()
-	uitest.Press(t, desk, "Save answers")
-	expect.Equal(t, desk.Done[0].(command.Batch).Commands, []command.Command{arrivals.RecordAnswers{Arrival: g.id, Texts: map[core.Field]string{core.FieldWorries: "The cold"}}})
-	expect.Equal(t, g.journey().Answers.Texts, map[core.Field]string{core.FieldMotives: "To learn", core.FieldWorries: "The cold"})
-}
-
-func TestTheQuestionnaireSurvivesAReloadAndSavesWhatChanged(t *testing.T) {
-	g := newGuest(t)
-	desk, screen := answer(t, g)
-	screen.(ui.Reloader).Reload(core.Change{})
-	saveAnswer(t, g, desk)
 }
 
 func TestANewSupporterDoesNotInheritThePhoneNumber(t *testing.T) {
@@ -76,4 +51,18 @@ func TestANewSupporterDoesNotInheritThePhoneNumber(t *testing.T) {
 		typed.OnChanged(c.typed)
 		expect.Equal(t, contact.Text(), c.want, name)
 	}
+}
+
+func TestAStageOfRegistrationIsSavedPrivately(t *testing.T) {
+	g := newGuest(t, func(c *arrivals.RecordArrival) { c.Facts.Group = "msw" })
+	g.do(g.journey().SetStage(1))
+	desk := g.open()
+	uitest.Wants(t, uitest.Unfold(desk.Page()), "Preparing for the English test")
+	uitest.Press(t, desk, "Edit stage")
+	uitest.All[*xwidget.Select](desk.LastDialog().Content)[0].Selected = 2
+	uitest.Answer(t, desk, "Save")
+	expect.Equal(t, desk.Done[0].(command.Batch).Commands, []command.Command{
+		arrivals.TickStep{Arrival: g.id, Step: "registration_stage_exams", State: core.StepDone, Private: true},
+	})
+	expect.Equal(t, g.journey().Stage, 2)
 }

@@ -146,3 +146,17 @@ func TestAnEarlierCalendarsAcceptanceWaitsForTheNewOne(t *testing.T) {
 	s.accepted().Send(s.Founder, s.host)
 	uitest.Wants(t, s.open(s.host).Page(), "Wait for that computer to connect and check that the nights are still available")
 }
+
+func TestALeadWhoRecordsAnAnswerDidNotAccept(t *testing.T) {
+	s := byPhone(t).accepted()
+	page := uitest.Unfold(s.open(s.Founder).Page())
+	uitest.Wants(t, page, "You recorded that Amara Obi accepted by phone or email\n")
+	uitest.Lacks(t, page, "You accepted")
+	colleague := s.Join("Sam Reed", "RA2", core.RoleLead)
+	uitest.Wants(t, s.open(colleague).Page(), lead+" recorded that Amara Obi accepted by phone or email.")
+
+	s.Do(s.Founder, bookings.WithdrawBooking{Booking: s.id})
+	s.requested()
+	s.Do(s.Founder, bookings.AcceptBooking{Booking: s.id})
+	uitest.Wants(t, s.open(s.Founder).Page(), "You accepted on behalf of Amara Obi in Settle.")
+}

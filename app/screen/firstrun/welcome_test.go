@@ -93,3 +93,12 @@ func TestProgressIsPaintedInAFewSteps(t *testing.T) {
 	expect.Equal(t, len(b.shown), 21)
 	expect.Equal(t, b.shown[100], true)
 }
+
+func TestTheThreeWaysToBeginAreThere(t *testing.T) {
+	b := &backend{}
+	w := start(t, b)
+	uitest.Keep(t, w, "firstrun")
+	openDemo(t, w)
+	expect.Equal(t, b.demos, []core.Roles{core.RoleHost})
+	expect.Equal(t, b.opened, 1)
+}

@@ -14,6 +14,7 @@ import (
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
+	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/safety"
@@ -225,4 +226,32 @@ func TestRemindersGoWhenDismissed(t *testing.T) {
 	w.wants("Ask IT to update Settle")
 	w.press("Hide for this tax year")
 	w.lacks("Ask IT to update Settle")
+}
+
+// underToday returns the words of the first card.
+func underToday(s *smallscheme.Scheme) string {
+	_, words, _ := strings.Cut(uitest.Said(open(s, s.Founder).Page()), "Today")
+	for _, next := range []string{"This week", "Other tasks", "Your tasks", "Get started"} {
+		words, _, _ = strings.Cut(words, next)
+	}
+	return words
+}
+
+func TestACallThatIsDueTodayIsUnderToday(t *testing.T) {
+	s := smallscheme.New(t)
+	kwame := s.Guest("Kwame", -1)
+	booking := s.Book(s.Room(s.Member("David Hart")), kwame, 0)
+	for _, task := range []string{"right to rent", "Check that Kwame Example has arrived safely"} {
+		expect.Contains(t, underToday(s), task)
+	}
+
+	s.Do(s.Founder, bookings.MarkArrived{Booking: booking, On: s.Today()})
+	j, err := s.Founder.Journey(t.Context(), kwame)
+	expect.NoError(t, err)
+	s.Do(s.Founder, j.Tick("checkin_1", core.StepDone, 0))
+	s.Do(s.Founder, arrivals.PlanNextHome{Arrival: kwame, Home: core.NextHome{State: core.HomeNotNeeded}})
+	s.Now = s.Now.AddDate(0, 0, 26)
+	expect.Lacks(t, underToday(s), "after 4 weeks")
+	s.Now = s.Now.AddDate(0, 0, 1)
+	expect.Contains(t, underToday(s), "Catch up with Kwame Example after 4 weeks")
 }

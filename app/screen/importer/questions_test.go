@@ -1,6 +1,7 @@
 package importer_test
 
 import (
+	"fmt"
 	"testing"
 
 	"settle.example/settle/app/ui"
@@ -26,4 +27,21 @@ func TestThePreviewAsksBeforeItGuesses(t *testing.T) {
 	listed := listedRooms(t, scheme)
 	expect.Len(t, listed, 1)
 	expect.Equal(t, []any{listed[0].Supply, listed[0].Week}, []any{core.SupplyTrust, core.Pence(9000)})
+}
+
+func TestThePreviewAsksWhetherARowCorrectsARoom(t *testing.T) {
+	desk, scheme, screen := put(t, "rooms")
+	paste := func(street string) {
+		screen.(ui.Paster).Pasted(fmt.Sprintf("Host\tEmail\tTitle\tPostcode\tWeekly rent\nLou Marsh\tlou@example.org\t%s room\tGU1 1XX\t90\n", street))
+	}
+	paste("Gardn")
+	uitest.Press(t, desk, "Import 1 room")
+	paste("Garden")
+	uitest.Lacks(t, desk.Page(), "Import 1 room")
+	question := fieldLabelled(t, desk, "Is “Garden room” (line 2) the same room as “Gardn room”?").Control.(*xwidget.RadioGroup)
+	question.OnChanged(xwidget.Option{Value: "yes"})
+	uitest.Press(t, desk, "Import 1 room")
+	listed := listedRooms(t, scheme)
+	expect.Len(t, listed, 1)
+	expect.Equal(t, listed[0].Title, "Garden room")
 }

@@ -14,6 +14,7 @@ import (
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/rooms"
+	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/volunteers"
 )
 
@@ -185,4 +186,15 @@ func TestARoomsCardSaysWhoCanStayAndWhenItsHostIsAway(t *testing.T) {
 		h.Do(h.host, volunteers.DescribeVolunteer{Profile: volunteers.VolunteerProfile{Away: []core.Range{away}}})
 		uitest.Wants(t, h.cards(), "Women guests only · Away "+want)
 	}
+}
+
+func TestAHostSeesTheirOwnProgress(t *testing.T) {
+	h := newHosted(t)
+	after := func(checks safety.Checks, want string) {
+		t.Helper()
+		h.Do(h.Founder, safety.Approve{People: []core.ID{h.host.Person}, Checks: checks})
+		uitest.Wants(t, h.open(all).Page(), want)
+	}
+	after(safety.CheckIdentity|safety.CheckHousehold|safety.CheckReference, "Waiting for your home visit")
+	after(safety.CheckHome, "Approved until")
 }

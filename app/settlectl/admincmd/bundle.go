@@ -46,7 +46,7 @@ func (c *BundleExportCmd) Run(e *cli.Env) error {
 			Entries uint64 `json:"entries"`
 			Photos  int    `json:"photos"`
 		}{c.File, saved.Entries, saved.Photos}, func(p *cli.Paper) {
-			p.Printf("The transfer file %s contains %s. Only computers that have joined this system can open it.\n", cli.OneLine(c.File), EntriesAndPhotos(int(saved.Entries), saved.Photos))
+			p.Printf("The transfer file %s contains %s. Only computers that have joined this system can open it.\n", cli.OneLine(c.File), entriesAndPhotos(int(saved.Entries), saved.Photos))
 			if c.For != "" {
 				p.Printf("The person you invited can also open it.\n")
 			}
@@ -140,14 +140,14 @@ func (i *importedOut) show(p *cli.Paper) {
 		p.Printf("This computer already has everything in the transfer file. Nothing has changed.\n")
 	case i.New+i.NewPhotos > 0:
 		p.Printf("Imported %s. The transfer file contains %s in total.\n",
-			EntriesAndPhotos(i.New, i.NewPhotos), EntriesAndPhotos(int(i.Entries), i.Photos))
+			entriesAndPhotos(i.New, i.NewPhotos), entriesAndPhotos(int(i.Entries), i.Photos))
 	case i.NewParts > 0:
 		p.Printf("Imported details that were missing from %s.\n", plural.Count(i.NewParts, "change", "changes"))
 	}
 }
 
-// EntriesAndPhotos returns how much a bundle holds or brought. Entries are left out where it brought photos alone.
-func EntriesAndPhotos(entries, photos int) string {
+// entriesAndPhotos returns how much a bundle holds or brought. Entries are left out where it brought photos alone.
+func entriesAndPhotos(entries, photos int) string {
 	switch {
 	case photos == 0:
 		return plural.Count(entries, "change", "changes")

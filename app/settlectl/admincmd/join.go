@@ -83,7 +83,7 @@ func (c *JoinCmd) finish(e *cli.Env, s *sqlite.Store) error {
 		return err
 	}
 	if waits {
-		sentence := NotInStep(status)
+		sentence := notInStep(status)
 		if status.Trouble == replication.TroubleUsed {
 			e.Say("%s When you get a new invitation, run settlectl join again.", sentence)
 			return cli.ErrReported

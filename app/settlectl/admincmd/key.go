@@ -104,13 +104,13 @@ func (c *RenewCmd) Run(e *cli.Env) error {
 			Again  int    `json:"written_again"`
 			Left   int    `json:"not_written_again"`
 		}{s.Device().String(), me.Device.String(), done.Cut, done.Entries, done.Left}, func(p *cli.Paper) {
-			p.Printf("This computer now has a new key. %s\n", RenewalSummary(done))
+			p.Printf("This computer now has a new key. %s\n", renewalSummary(done))
 		})
 	})
 }
 
-// RenewalSummary summarises the reissue of the old key's entries.
-func RenewalSummary(done sqlite.Reissued) string {
+// renewalSummary summarises the reissue of the old key's entries.
+func renewalSummary(done sqlite.Reissued) string {
 	if done.Cut == 0 {
 		return "The changes you have already made are not affected."
 	}

@@ -42,8 +42,8 @@ func (c *NodeCmd) Run(e *cli.Env) error {
 	if err := checkListen(c.Metrics); err != nil {
 		return cli.UsageError{Err: errors.New("--metrics " + cli.OneLine(c.Metrics) + ": " + err.Error())}
 	}
-	if c.MaxComputers < 1 || c.MaxComputers > MostComputers {
-		return cli.UsageError{Err: fmt.Errorf("--max-computers must be a number from 1 to %d", MostComputers)}
+	if c.MaxComputers < 1 || c.MaxComputers > mostComputers {
+		return cli.UsageError{Err: fmt.Errorf("--max-computers must be a number from 1 to %d", mostComputers)}
 	}
 	relay, err := c.relay()
 	if err != nil {
@@ -54,9 +54,9 @@ func (c *NodeCmd) Run(e *cli.Env) error {
 		if err != nil {
 			return err
 		}
-		n := &node{store: s, log: o.Logger, capacity: Capacity{Wanted: c.MaxComputers, Files: cli.OpenFileLimit()}}
-		o.AlwaysOn, o.MaxLinks = true, n.capacity.Computers()
-		if warning := n.capacity.FilesWarning(); warning != "" {
+		n := &node{store: s, log: o.Logger, capacity: capacity{wanted: c.MaxComputers, files: cli.OpenFileLimit()}}
+		o.AlwaysOn, o.MaxLinks = true, n.capacity.computers()
+		if warning := n.capacity.filesWarning(); warning != "" {
 			n.log.Warn("too few open files are allowed", slog.String("advice", warning))
 		}
 		n.mail = &mail.Sender{Store: s, Log: o.Logger, CaughtUp: n.caughtUp, Health: s.Health}
@@ -93,7 +93,7 @@ type node struct {
 	live  liveService
 	mail  *mail.Sender
 
-	capacity Capacity
+	capacity capacity
 }
 
 func (n *node) caughtUp() bool {
@@ -187,17 +187,17 @@ func (n *node) health(w http.ResponseWriter, r *http.Request) {
 	}
 	said := "ok\n"
 	if free, err := n.store.FreeSpace(); err == nil {
-		said += SpaceWarning(free)
+		said += spaceWarning(free)
 	}
 	if why, err := n.store.FailedDuty(ctx); err == nil && why != "" {
 		said += "warning: " + cli.OneLine(why) + "\n"
 	}
-	said += n.capacity.Warnings(service.Metrics())
+	said += n.capacity.warnings(service.Metrics())
 	_, _ = w.Write([]byte(said)) // whoever asked has gone
 }
 
-// SpaceWarning returns a line where less than 1 GB is free.
-func SpaceWarning(free uint64) string {
+// spaceWarning returns a line where less than 1 GB is free.
+func spaceWarning(free uint64) string {
 	if free >= 1e9 {
 		return ""
 	}

@@ -8,32 +8,32 @@ import (
 )
 
 const (
-	MostComputers = 10_000
+	mostComputers = 10_000
 	// otherFiles is room for the pool, handshakes, other nodes and the database.
 	otherFiles = 1600
 )
 
-// Capacity is how many computers a node can serve at once.
-type Capacity struct {
-	Wanted int // by --max-computers
-	Files  int // that the process may open
+// capacity is how many computers a node can serve at once.
+type capacity struct {
+	wanted int // by --max-computers
+	files  int // that the process may open
 }
 
-// Computers returns the limit. It is lowered to fit the open files: a node that runs out of them can neither say that
+// computers returns the limit. It is lowered to fit the open files: a node that runs out of them can neither say that
 // it is busy nor open its database.
-func (c Capacity) Computers() int { return max(1, min(c.Wanted, max(c.Files-otherFiles, c.Files/2))) }
+func (c capacity) computers() int { return max(1, min(c.wanted, max(c.files-otherFiles, c.files/2))) }
 
-// FilesWarning says what to do if the open files lower the limit.
-func (c Capacity) FilesWarning() string {
-	if c.Computers() == c.Wanted {
+// filesWarning says what to do if the open files lower the limit.
+func (c capacity) filesWarning() string {
+	if c.computers() == c.wanted {
 		return ""
 	}
 	return fmt.Sprintf("only %s can connect at once, because this process can only open %d files. "+
-		"Raise LimitNOFILE or ulimit -n to at least %d", plural.Of(c.Computers(), "computer"), c.Files, c.Wanted+otherFiles)
+		"Raise LimitNOFILE or ulimit -n to at least %d", plural.Of(c.computers(), "computer"), c.files, c.wanted+otherFiles)
 }
 
-// Warnings returns the lines for /healthz.
-func (c Capacity) Warnings(m gossip.Metrics) (said string) {
+// warnings returns the lines for /healthz.
+func (c capacity) warnings(m gossip.Metrics) (said string) {
 	switch {
 	case m.Waiting > 0:
 		said = fmt.Sprintf("warning: busy. %s waiting for a turn, because the limit is %d. Raise --max-computers\n",
@@ -42,7 +42,7 @@ func (c Capacity) Warnings(m gossip.Metrics) (said string) {
 		said = fmt.Sprintf("warning: %s connected, and the limit is %d. Raise --max-computers\n",
 			plural.Count(int(m.PlacesTaken), "computer is", "computers are"), m.Places)
 	}
-	if warning := c.FilesWarning(); warning != "" {
+	if warning := c.filesWarning(); warning != "" {
 		said += "warning: " + warning + "\n"
 	}
 	return said

@@ -79,7 +79,7 @@ func catchUp(e *cli.Env, s *sqlite.Store, o replication.Options, timeout time.Du
 	}); err != nil || done {
 		return err
 	}
-	e.Say("%s", NotInStep(status))
+	e.Say("%s", notInStep(status))
 	return cli.ErrReported
 }
 
@@ -103,8 +103,8 @@ func printYield(e *cli.Env, s *sqlite.Store) error {
 	return err
 }
 
-// NotInStep explains an incomplete sync: a refusal, pending entries, or peers that did not respond.
-func NotInStep(s replication.Status) string {
+// notInStep explains an incomplete sync: a refusal, pending entries, or peers that did not respond.
+func notInStep(s replication.Status) string {
 	var lacks, owes uint64
 	for _, p := range s.Peers {
 		if p.Linked {

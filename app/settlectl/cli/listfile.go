@@ -60,7 +60,7 @@ func (f ListFlag) SaveBookings(e *Env, listed []bookings.BookingRow) error {
 	var rows [][]report.Cell
 	for i, printed := range BookingCells(listed) {
 		b, row := &listed[i], savefile.TextCells(printed...)
-		row[status] = SavedStatus(cmp.Or(b.Gap.Words(), b.Status()))
+		row[status] = savedStatus(cmp.Or(b.Gap.Words(), b.Status()))
 		row[firstNight] = savefile.DayCell(bookings.ShownDates(*b).From)
 		row[leaves] = savefile.DayCell(bookings.ShownDates(*b).To)
 		row[rent] = report.Pence(int64(b.Week))
@@ -94,7 +94,7 @@ func (f ListFlag) SaveArrivals(e *Env, listed []guests.ArrivalRow, printed [][]s
 		if !core.MayLackTime(a.At) { // so that a day's landings sort by time
 			row[lands] = report.Date(a.At.Time().In(core.London))
 		}
-		row[bed] = SavedStatus(printed[i][bed])
+		row[bed] = savedStatus(printed[i][bed])
 		row[nights] = report.Int(int64(a.Nights))
 		clock := savefile.LandingTimeCell(a.At)
 		if starters[a.Arrival].InUK {
@@ -106,8 +106,8 @@ func (f ListFlag) SaveArrivals(e *Env, listed []guests.ArrivalRow, printed [][]s
 	return f.saveList(e, savefile.ArrivalList, ArrivalHeadings+"|LANDING TIME|LEAD|MANAGER|FIRST WORKING DAY|JOB", rows)
 }
 
-// SavedStatus keeps the released word, which people's spreadsheets filter by.
-func SavedStatus(words string) report.Cell {
+// savedStatus keeps the released word, which people's spreadsheets filter by.
+func savedStatus(words string) report.Cell {
 	if words == core.StateAccepted.Label() {
 		words = "Accepted"
 	}

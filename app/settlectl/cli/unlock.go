@@ -33,10 +33,10 @@ func ReadPassphrase(path string) (savedPassphrase, error) {
 		return savedPassphrase{}, core.Errorf(core.NotFound, "Settle cannot read the passphrase from %s. Check the file name.", path)
 	}
 	// In Windows, "echo words > file" saves a space after the words.
-	return savedPassphrase{Words: strings.TrimSpace(FirstLine(disk.DecodeText(file))), bytes: FirstLine(string(file))}, nil
+	return savedPassphrase{Words: strings.TrimSpace(firstLine(disk.DecodeText(file))), bytes: firstLine(string(file))}, nil
 }
 
-func FirstLine(text string) string {
+func firstLine(text string) string {
 	first, _, _ := strings.Cut(text, "\n")
 	return strings.TrimSuffix(first, "\r")
 }

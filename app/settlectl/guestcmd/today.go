@@ -296,7 +296,7 @@ func otherLines(x command.Task) []string {
 	}
 	switch topic := today.KindOf(x.Kind).Topic; {
 	case len(x.Ways()) == 0 && !x.About.IsZero():
-		return AnswerLines(x)
+		return answerLines(x)
 	case topic == today.TopicPayments:
 		return []string{"View rent owed: " + cli.ShellLine("owed --months")}
 	case topic == today.TopicRents:
@@ -347,8 +347,8 @@ func namingTheHome(call command.Way) command.Way {
 	return command.Way{Label: catchup.Label(tick.Step) + " (enter the booking)", Do: command.Batch{Commands: []command.Command{answers, tick}}}
 }
 
-// AnswerLines returns the commands for a task that the window deals with on the record's own page.
-func AnswerLines(x command.Task) []string {
+// answerLines returns the commands for a task that the window deals with on the record's own page.
+func answerLines(x command.Task) []string {
 	kind, id := x.Kind, cli.ShortID(x.About)+cli.If(x.Outing && x.Kind != command.TaskSeePairing, " --all")
 	switch topic := today.KindOf(kind).Topic; {
 	case kind == command.TaskAnswerRequest:

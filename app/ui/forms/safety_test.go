@@ -28,7 +28,7 @@ type confirmedStay struct {
 	host, room, booking core.ID
 }
 
-func safetyformsNewStay(t *testing.T) *confirmedStay {
+func newConfirmedStay(t *testing.T) *confirmedStay {
 	t.Helper()
 	scheme := smallscheme.New(t)
 	s := &confirmedStay{lead: scheme.Join("Lea Lead", "RA2", core.RoleLead), host: scheme.Member("Hana Host")}
@@ -55,7 +55,7 @@ func read[A any](t *testing.T, on *storetest.Computer, query func(command.View) 
 }
 
 func TestARefusedIncidentKeepsItsText(t *testing.T) {
-	s := safetyformsNewStay(t)
+	s := newConfirmedStay(t)
 	var saved core.ID
 	forms.ReportProblem(s, s.lead, safety.Report{Booking: s.booking}, func(id core.ID) { saved = id })
 	uitest.Wants(t, s.dialog().Content, "call 999", "Only the coordinators", "stops all placements with Hana Host")
@@ -78,7 +78,7 @@ func TestARefusedIncidentKeepsItsText(t *testing.T) {
 }
 
 func TestAnIncidentAboutTheGuestStopsNobody(t *testing.T) {
-	s := safetyformsNewStay(t)
+	s := newConfirmedStay(t)
 	forms.ReportProblem(s, s.lead, safety.Report{Booking: s.booking, Kind: safety.KindSafety, Text: "Threats."}, nil)
 	about := input[*xwidget.RadioGroup](s, 0)
 	about.OnChanged(about.Options[1])
@@ -89,7 +89,7 @@ func TestAnIncidentAboutTheGuestStopsNobody(t *testing.T) {
 }
 
 func TestAHostReportsAProblem(t *testing.T) {
-	s := safetyformsNewStay(t)
+	s := newConfirmedStay(t)
 	host := s.scheme.Invite(s.scheme.Founder, members.InvitePerson{Person: s.host})
 	s.Desk = s.scheme.Desk(host)
 	forms.ReportProblem(s, host, safety.Report{Booking: s.booking}, nil)
@@ -102,7 +102,7 @@ func TestAHostReportsAProblem(t *testing.T) {
 }
 
 func TestAStopNeedsNoReason(t *testing.T) {
-	s := safetyformsNewStay(t)
+	s := newConfirmedStay(t)
 	forms.StopPlacements(s, s.room, "Hana Host", nil)
 	uitest.Wants(t, s.dialog().Content, "Nothing is cancelled", "does not tell the host")
 	input[*xwidget.TextField](s, 0).SetText(" \n")
@@ -112,7 +112,7 @@ func TestAStopNeedsNoReason(t *testing.T) {
 }
 
 func TestNotFeelingSafeSaysWhatHappensNext(t *testing.T) {
-	s := safetyformsNewStay(t)
+	s := newConfirmedStay(t)
 	forms.AskSafetyQuestions(s, s.lead, safety.Answers{Booking: s.booking, From: core.SideGuest}, nil)
 	s.submit()
 	uitest.Wants(t, s.dialog().Content, "the question about feeling safe")
@@ -126,7 +126,7 @@ func TestNotFeelingSafeSaysWhatHappensNext(t *testing.T) {
 }
 
 func TestASharedRoomAsksWhichGuest(t *testing.T) {
-	s := safetyformsNewStay(t)
+	s := newConfirmedStay(t)
 	scheme := s.scheme
 	twin := scheme.Room(scheme.Member("Tess Host"), func(c *rooms.ListRoom) { c.Facts.Guests, c.Facts.Bed = 2, core.BedTwin })
 	first, second := scheme.Guest("Bola", 35), scheme.Guest("Chi", 35)
@@ -158,7 +158,7 @@ func TestALongReportShowsOnlyItsStart(t *testing.T) {
 
 func TestAReportOnAGuestAsksWhetherSheIsAtRisk(t *testing.T) {
 	for _, answer := range []string{"yes", "no"} {
-		s := safetyformsNewStay(t)
+		s := newConfirmedStay(t)
 		forms.ReportProblem(s, s.lead, safety.Report{Person: s.scheme.Guest("Bola", 35), Kind: safety.KindSafety, Text: "Threats."}, nil)
 		s.submit()
 		uitest.Wants(t, s.dialog().Content, "Select whether they are the person at risk")
@@ -171,7 +171,7 @@ func TestAReportOnAGuestAsksWhetherSheIsAtRisk(t *testing.T) {
 }
 
 func TestAGuestWithABookingCanBeAtRiskElsewhere(t *testing.T) {
-	s := safetyformsNewStay(t)
+	s := newConfirmedStay(t)
 	forms.ReportProblem(s, s.lead, safety.Report{Booking: s.booking, Kind: safety.KindSafety, Text: "A man at her hotel."}, nil)
 	about := input[*xwidget.RadioGroup](s, 0)
 	about.OnChanged(about.Options[2])

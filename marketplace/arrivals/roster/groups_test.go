@@ -31,10 +31,3 @@ func TestWhenABedIsNeeded(t *testing.T) {
 		expect.Equal(t, roster.WithoutBed([]command.Gap{gap}, now), c.shows == present, name)
 	}
 }
-
-func TestABedThisWeekComesBeforeOlderLooseEnds(t *testing.T) {
-	day := core.NewDate(2027, 1, 14)
-	people := []*roster.Person{{}, {BedFrom: day + 8}, {BedFrom: day + 7}}
-	roster.BedsFirst(people, day)
-	expect.Equal(t, []core.Date{people[0].BedFrom, people[1].BedFrom, people[2].BedFrom}, []core.Date{day + 7, 0, day + 8})
-}

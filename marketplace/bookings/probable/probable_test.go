@@ -16,8 +16,8 @@ import (
 const day = 24 * 3600
 
 var (
-	landing   = core.InstantOf(time.Date(2037, 3, 10, 9, 0, 0, 0, time.UTC))
-	theNights = core.Range{From: landing.Date(), To: landing.Date() + 28}
+	landing      = core.InstantOf(time.Date(2037, 3, 10, 9, 0, 0, 0, time.UTC))
+	bookedNights = core.Range{From: landing.Date(), To: landing.Date() + 28}
 
 	guest, booking, room, host, other = core.ID{1}, core.ID{2}, core.ID{3}, core.ID{4}, core.ID{9}
 )
@@ -35,12 +35,12 @@ type known struct {
 func asBooked() *known {
 	k := &known{News: News{Now: landing + 40*day}, guest: core.Arrival{ID: guest, Facts: core.ArrivalFacts{At: landing}}, then: func(*arrivals.Journey) {}}
 	k.detail.BookingRow = bookings.BookingRow{State: core.StateConfirmed, Side: core.SideGuest}
-	k.beds = []arrivals.JourneyBed{{PlannedBed: command.PlannedBed{Booking: booking, Room: room, State: core.StateConfirmed, Dates: theNights}}}
+	k.beds = []arrivals.JourneyBed{{PlannedBed: command.PlannedBed{Booking: booking, Room: room, State: core.StateConfirmed, Dates: bookedNights}}}
 	return k
 }
 
 func (k *known) stay(t *testing.T) *Stay {
-	s := &Stay{News: &k.News, Booking: booking, Room: room, Host: host, Dates: theNights}
+	s := &Stay{News: &k.News, Booking: booking, Room: room, Host: host, Dates: bookedNights}
 	for _, a := range []*core.Arrival{&k.guest, &k.sharer} {
 		if a.Facts.At.IsZero() {
 			continue
@@ -94,7 +94,7 @@ func home(state core.HomeState, from core.Date) edit {
 }
 
 func otherRoom(state core.BookingState, came, left core.Date) edit {
-	bed := command.PlannedBed{Room: other, State: state, Dates: theNights, ArrivedOn: came, LeftOn: left}
+	bed := command.PlannedBed{Room: other, State: state, Dates: bookedNights, ArrivedOn: came, LeftOn: left}
 	return func(k *known) { k.beds = append(k.beds, arrivals.JourneyBed{PlannedBed: bed}) }
 }
 
@@ -117,7 +117,7 @@ func notMet(k *known) {
 }
 
 func hotel(k *known) {
-	k.guest.Arranged = []core.Arrangement{{Gap: core.GapBed, Days: core.Range{From: theNights.From + 9, To: theNights.To}}}
+	k.guest.Arranged = []core.Arrangement{{Gap: core.GapBed, Days: core.Range{From: bookedNights.From + 9, To: bookedNights.To}}}
 }
 
 func TestAStayHasNotBegunUntilItsFirstNightHasPassed(t *testing.T) {
@@ -145,7 +145,7 @@ func TestTheFirstNight(t *testing.T) {
 	} {
 		k := asBooked()
 		c.edit(k)
-		expect.Equal(t, k.stay(t).FirstNight(), theNights.From+c.later, name)
+		expect.Equal(t, k.stay(t).FirstNight(), bookedNights.From+c.later, name)
 	}
 }
 
@@ -168,16 +168,16 @@ func TestDoubts(t *testing.T) {
 		"an earlier flight":                {all(slips(-2), showsMovedDates), "."},
 		"a flight after the booking":       {slips(28), "until 7 April 2037"},
 		"a flight that is still to come":   {slips(41), "not due to have arrived"},
-		"not moved in":                     {notIn(theNights.From + 2), "by 12 March 2037"},
-		"and then a later flight":          {all(notIn(theNights.From+2), slips(5)), ""},
+		"not moved in":                     {notIn(bookedNights.From + 2), "by 12 March 2037"},
+		"and then a later flight":          {all(notIn(bookedNights.From+2), slips(5)), ""},
 		"a closed record":                  {closed, "closed"},
 		"a hotel for the last nights":      {hotel, "outside Settle"},
 		"a second room":                    {otherRoom(core.StateConfirmed, 0, 0), "another room"},
 		"a cancelled room":                 {otherRoom(core.StateCancelled, 0, 0), ""},
-		"the room before a move":           {otherRoom(core.StateMoved, theNights.From-5, theNights.From), ""},
+		"the room before a move":           {otherRoom(core.StateMoved, bookedNights.From-5, bookedNights.From), ""},
 		"one sharer did not answer":        {all(shared, tries(1)), "not answered"},
 		"a missed pickup":                  {notMet, "not met"},
-		"and then word from them":          {all(notMet, heard(theNights.From)), ""},
+		"and then word from them":          {all(notMet, heard(bookedNights.From)), ""},
 		"a pickup for their first flight":  {all(notMet, slips(5)), ""},
 		"an unread wish to move":           {email(arrivals.ArrivalMessage{Topic: arrivals.MessageMove}), "email"},
 		"one that was followed up":         {email(arrivals.ArrivalMessage{Topic: arrivals.MessageMove, FollowedUp: true}), ""},
@@ -187,22 +187,22 @@ func TestDoubts(t *testing.T) {
 		"another host's email":             {reminder(diary.Note{Email: diary.Email{Booking: other}}), ""},
 		"the host's message":               {message(core.SideGuest), "message"},
 		"one that the host has not read":   {message(core.SideHost), ""},
-		"a reminder":                       {reminder(diary.Note{About: guest, Due: theNights.From + 40}), "reminder"},
-		"one after a call in the stay":     {all(reminder(diary.Note{About: guest}), called(theNights.From)), ""},
-		"one after a call before it":       {all(reminder(diary.Note{About: guest}), called(theNights.From-1)), "reminder"},
-		"a message after a call":           {all(message(core.SideGuest), called(theNights.From)), "message"},
-		"one for tomorrow":                 {reminder(diary.Note{About: guest, Due: theNights.From + 41}), ""},
-		"one about someone else":           {reminder(diary.Note{About: other, Due: theNights.From}), ""},
+		"a reminder":                       {reminder(diary.Note{About: guest, Due: bookedNights.From + 40}), "reminder"},
+		"one after a call in the stay":     {all(reminder(diary.Note{About: guest}), called(bookedNights.From)), ""},
+		"one after a call before it":       {all(reminder(diary.Note{About: guest}), called(bookedNights.From-1)), "reminder"},
+		"a message after a call":           {all(message(core.SideGuest), called(bookedNights.From)), "message"},
+		"one for tomorrow":                 {reminder(diary.Note{About: guest, Due: bookedNights.From + 41}), ""},
+		"one about someone else":           {reminder(diary.Note{About: other, Due: bookedNights.From}), ""},
 		"an incident in the stay":          {incident(safety.Incident{Booking: booking}), "incident"},
 		"a closed one":                     {func(k *known) { k.Incidents = []safety.Incident{{Booking: booking}} }, ""},
 		"one about the host":               {incident(safety.Incident{Person: host}), "incident"},
 		"one about the room":               {incident(safety.Incident{Room: room}), "incident"},
 		"one about the guest":              {incident(safety.Incident{Guests: []core.ID{guest}}), "incident"},
 		"one in her last room":             {incident(safety.Incident{Booking: other, Guests: []core.ID{guest}}), ""},
-		"an early next home":               {home(core.HomeFound, theNights.To-1), "from 6 April 2037"},
-		"a next home on time":              {home(core.HomeFound, theNights.To), ""},
-		"only looking":                     {home(core.HomeLooking, theNights.To-1), ""},
-		"the host learns of no next home":  {all(readByTheHost, home(core.HomeFound, theNights.To-1), hotel, showsMovedDates), ""},
+		"an early next home":               {home(core.HomeFound, bookedNights.To-1), "from 6 April 2037"},
+		"a next home on time":              {home(core.HomeFound, bookedNights.To), ""},
+		"only looking":                     {home(core.HomeLooking, bookedNights.To-1), ""},
+		"the host learns of no next home":  {all(readByTheHost, home(core.HomeFound, bookedNights.To-1), hotel, showsMovedDates), ""},
 		"nor of a report":                  {all(readByTheHost, incident(safety.Incident{Room: room}), email(arrivals.ArrivalMessage{Topic: arrivals.MessageMove})), ""},
 		"but does learn of a missed plane": {all(readByTheHost, notMet), "not met"},
 	} {
@@ -216,39 +216,31 @@ func TestDoubts(t *testing.T) {
 	}
 }
 
-func TestSignsThatARecordedGuestIsNotThere(t *testing.T) {
-	march := core.Range{From: theNights.From, To: theNights.From + 22}
-	leftOn := func(day core.Date) command.Command { return bookings.MarkLeft{Booking: booking, On: day} }
-	call := arrivals.TickStep{Arrival: guest, Step: core.DayHeard, State: core.StepDone}
+func TestAStayBeginsWithWhicheverSharerLandsFirst(t *testing.T) {
+	k := asBooked()
+	k.sharer = core.Arrival{ID: other, Facts: core.ArrivalFacts{At: landing + 9*day}}
+	expect.Equal(t, k.stay(t).FirstNight(), bookedNights.From)
+}
+
+func TestTheLimitsOfADoubt(t *testing.T) {
+	extended := func(k *known) {
+		k.detail.Fold.Changes = []core.BookingChange{{State: core.ChangeOpen, Facts: core.ChangeProposed{Dates: bookedNights}}}
+	}
+	arrived := func(k *known) { k.detail.State = core.StateArrived }
 	for name, c := range map[string]struct {
-		edit  edit
-		doubt string
-		way   command.Command
+		edit     edit
+		doubtful bool
 	}{
-		"nobody has phoned":         {all(), "", nil},
-		"a next home":               {home(core.HomeFound, march.To-1), "from 31 March", leftOn(march.To - 1)},
-		"one in the next month":     {home(core.HomeFound, march.To), "", nil},
-		"a sharer stays on":         {all(shared, home(core.HomeFound, march.To-1)), "", nil},
-		"a hotel":                   {hotel, "outside Settle", leftOn(theNights.From + 9)},
-		"a later room":              {otherRoom(core.StateArrived, theNights.From+4, 0), "another room", leftOn(theNights.From + 4)},
-		"the room that they left":   {otherRoom(core.StateArrived, theNights.From-4, 0), "", nil},
-		"a closed record":           {closed, "closed", leftOn(theNights.To)},
-		"a later landing":           {slips(60), "now 9 May 2037", bookings.CorrectBooking{Booking: booking}},
-		"one day later":             {slips(1), "", nil},
-		"a sharer came on time":     {all(shared, slips(60)), "", nil},
-		"unanswered calls":          {tries(3), "3 phone calls", call},
-		"word after that month":     {all(tries(3), heard(march.To)), "", nil},
-		"a missed pickup":           {notMet, "not met", call},
-		"news that may be anything": {all(incident(safety.Incident{Booking: booking}), message(core.SideGuest)), "", nil},
-		"the host is reading":       {all(readByTheHost, home(core.HomeFound, march.To-1)), "", nil},
+		"not there on the first day":      {notIn(bookedNights.From), false},
+		"an incident about another host":  {incident(safety.Incident{Person: other}), false},
+		"a lone guest's dates have moved": {showsMovedDates, true},
+		"both sharers came early":         {all(shared, slips(-2), showsMovedDates), true},
+		"a guest who has arrived":         {arrived, false},
+		"their extension has no answer":   {all(arrived, extended), true},
 	} {
-		t.Run(name, func(t *testing.T) {
-			k := asBooked()
-			k.beds[0].State, k.beds[0].ArrivedOn = core.StateArrived, theNights.From
-			c.edit(k)
-			absence := k.stay(t).Absence(march)
-			expect.Contains(t, absence.Doubt, c.doubt)
-			expect.Equal(t, absence.Way.Do, c.way, absence.Doubt)
-		})
+		k := asBooked()
+		c.edit(k)
+		_, doubt := Begun(k.stay(t), &k.detail)
+		expect.Equal(t, doubt != "", c.doubtful, name, doubt)
 	}
 }

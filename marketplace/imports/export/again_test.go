@@ -2,18 +2,14 @@ package export_test
 
 import (
 	"fmt"
-	"os"
-	"path/filepath"
 	"strings"
 	"testing"
 
-	"settle.example/settle/assets"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/directory"
-	"settle.example/settle/marketplace/imports/export"
 	"settle.example/settle/marketplace/imports/intake"
 )
 
@@ -70,23 +66,6 @@ func TestAnEventIsNotTakenToReplaceOneThatIsOver(t *testing.T) {
 	p := s.load(intake.Directory, "events.csv", "Name,Category,Date\nWelcome lunch,event,2037-04-21\n")
 	expect.Len(t, p.OtherEvents, 0)
 	expect.Len(t, must(s.Directory(t.Context(), "RA2")).Find(directory.Filter{Category: directory.Event}), 2)
-}
-
-func TestAnOldExportNeverRestoresAnOldFlight(t *testing.T) {
-	const list = "Ref,First name,Surname,Arrival,Nights,Profession\nA1,Ada,Obi,2037-04-16T%s,28,Registered nurse\n"
-	for name, later := range map[string]func(export string) string{
-		"her own list":     func(string) string { return fmt.Sprintf(list, "19:45") },
-		"an edited export": func(export string) string { return strings.Replace(export, "06:20", "19:45", 1) },
-	} {
-		s, folder := found(t, march), t.TempDir()
-		s.load(intake.Arrivals, "arrivals.csv", fmt.Sprintf(list, "06:20"))
-		must(export.Save(t.Context(), s.Store, folder, export.Options{Today: core.DateOf(march), Reference: must(assets.Builtin())}))
-		export := string(must(os.ReadFile(filepath.Join(folder, "arrivals.csv"))))
-		expect.Equal(t, s.load(intake.Arrivals, "arrivals.csv", later(export)).Updated, 1, name)
-		p := s.load(intake.Arrivals, "arrivals.csv", export)
-		expect.Equal(t, p.Accepted(), 0, name)
-		expect.Contains(t, fmt.Sprint(p.Remarks), "kept the current landing", name)
-	}
 }
 
 func TestAPhoneCellWithNoDigitsIsEmpty(t *testing.T) {

@@ -83,3 +83,20 @@ func FuzzReadFigures(f *testing.F) {
 		}
 	})
 }
+
+func TestFiguresFromAWorkbook(t *testing.T) {
+	for _, c := range []struct{ headcount, harassment, format, want string }{
+		{general("5200.0"), number("0.253"), "0.00%", "headcount:5200] }] map[all_harassment:253]"},
+		{general("5200"), number("5.0E-3"), "0.0%", "harassment:5]"},
+		{number("412.125"), general("25.3"), "#,##0", "headcount:412] }] map[all_harassment:253]"},
+		{number("412.5"), "", "#,##0", "headcount:413]"},
+		{number("411.999"), "", "0.0", "headcount:412]"},
+		{general("412.125"), "", "", "must be a whole number"},
+		{number("0.12"), "", "0%", "must be a whole number"},
+		{"412.125", "", "", "headcount:412125]"},
+	} {
+		sheet := rawRow("Year", "Group", "Headcount", "Harassment") + rawRow(general("2026.0"), "All staff", c.headcount, c.harassment)
+		years, _, err := figuresIn(t, string(rawBook(t, sheet, c.format)))
+		expect.Contains(t, fmt.Sprint(years, err), c.want, c)
+	}
+}

@@ -16,16 +16,16 @@ import (
 	"settle.example/settle/marketplace/query"
 )
 
-// theVolunteers is a world with people of RA2 who may be named in a file, two of them alike.
-func theVolunteers(t testing.TB) (*markettest.World, store, []query.MemberRow) {
+// withVolunteers is a world with people of RA2 who may be named in a file, two of them alike.
+func withVolunteers(t testing.TB) (*markettest.World, store, []query.MemberRow) {
 	t.Helper()
 	w := markettest.NewWorld(t)
-	var theMembers []query.MemberRow
+	var rows []query.MemberRow
 	for _, name := range []string{"Zoë Müller", "Ben Cole", "Ann Lee", "Ann Lee"} {
 		r := w.Founder.Do(members.InvitePerson{Name: name, Org: "RA2", Roles: core.RoleVolunteer})
-		theMembers = append(theMembers, query.MemberRow{Name: name, Person: core.Person{ID: core.PersonOf(r.Refs[0]), Org: "RA2"}})
+		rows = append(rows, query.MemberRow{Name: name, Person: core.Person{ID: core.PersonOf(r.Refs[0]), Org: "RA2"}})
 	}
-	return w, storeOf(w), theMembers
+	return w, storeOf(w), rows
 }
 
 func planOffers(t testing.TB, s store, members []query.MemberRow, text string) *intake.Plan {
@@ -58,7 +58,7 @@ V2,tour,Ben Cole,RA2,,,,,,,,
 `
 
 func TestImportOffers(t *testing.T) {
-	w, s, members := theVolunteers(t)
+	w, s, members := withVolunteers(t)
 	p := planOffers(t, s, members, offers)
 	expect.Equal(t, p.Result(), intake.Result{Accepted: 2, Rejected: 10})
 	expect.Len(t, w.OfferIDs(), 0)
@@ -93,7 +93,7 @@ func TestImportOffers(t *testing.T) {
 }
 
 func TestASecondImportOfOffersChangesWhatChanged(t *testing.T) {
-	w, s, members := theVolunteers(t)
+	w, s, members := withVolunteers(t)
 	apply(t, s, planOffers(t, s, members, offers))
 	if r := planOffers(t, s, members, offers).Result(); r.Unchanged != 2 || r.Accepted != 0 {
 		t.Fatalf("the same again comes to %v", r)
@@ -115,7 +115,7 @@ func TestASecondImportOfOffersChangesWhatChanged(t *testing.T) {
 }
 
 func TestRefusedOffersComeBackOnceCorrected(t *testing.T) {
-	_, s, members := theVolunteers(t)
+	_, s, members := withVolunteers(t)
 	p := planOffers(t, s, members, offers)
 	apply(t, s, p)
 	var out bytes.Buffer
@@ -129,7 +129,7 @@ func TestRefusedOffersComeBackOnceCorrected(t *testing.T) {
 }
 
 func TestDaysOfTheWeek(t *testing.T) {
-	_, s, members := theVolunteers(t)
+	_, s, members := withVolunteers(t)
 	for said, want := range map[string]core.Weekdays{
 		"": 0, "any day": 0, "weekdays": 0x1f, "Weekend": 0x60, "Mon-Fri": 0x1f, "Tuesday": 0x02, "Thurs; Sat": 0x28, "Fri to Mon": 0x71, "every day": 0,
 	} {

@@ -261,3 +261,12 @@ func fuzzRead(t *testing.T, data []byte) {
 		}
 	}
 }
+
+func read(t testing.TB, text string) *intake.Table {
+	t.Helper()
+	table, err := intake.ReadList("rooms.csv", []byte(text), "", nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return table
+}

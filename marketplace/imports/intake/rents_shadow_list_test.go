@@ -47,7 +47,7 @@ func TestADamagedListIsRefused(t *testing.T) {
 	}
 }
 
-func FuzzRead(f *testing.F) {
+func FuzzReadShadowList(f *testing.F) {
 	f.Add(list)
 	f.Fuzz(func(t *testing.T, text string) {
 		file, err := intake.ReadShadowList("list.csv", strings.NewReader(text))

@@ -8,6 +8,8 @@ import (
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/imports"
+	"settle.example/settle/marketplace/imports/intake"
+	"settle.example/settle/marketplace/markettest"
 	"settle.example/settle/marketplace/rooms"
 )
 
@@ -87,4 +89,31 @@ func TestImportingAgainClearsAMisreadBathroom(t *testing.T) {
 	w.bringAsBefore("rooms", misread)
 	w.bring("rooms", "a.csv", list("Single,Down the hall"))
 	expect.Equal(t, state(w), cleared, "an import that left no statement")
+}
+
+func TestAYesClearsABathroomOnlyUnderAMisleadingHeading(t *testing.T) {
+	for heading, want := range map[string]core.Bathroom{"Bathroom": core.BathroomPrivate, "Downstairs bathroom": core.BathroomUnknown} {
+		w, columns := newTrust(t), "Ref,Postcode,Weekly rent,"+heading+"\nA,GU2,90,"
+		w.bring("rooms", "a.csv", columns+"En suite")
+		w.bring("rooms", "a.csv", columns+"Yes")
+		expect.Equal(t, must(w.here.RoomDetail(t.Context(), w.rooms()[0].Room))(w).Facts.Bathroom, want, heading)
+	}
+}
+
+func TestBathrooms(t *testing.T) {
+	cases := map[string]core.Bathroom{
+		"1 private bath": core.BathroomPrivate, "Private half-bath": core.BathroomPrivate, "En-suite": core.BathroomPrivate,
+		"1.5 shared baths": core.BathroomShared, "Shared half-bath": core.BathroomShared, "0 shared baths": core.BathroomShared,
+		"1 bath": core.BathroomUnknown, "Half-bath": core.BathroomUnknown, "": core.BathroomUnknown,
+	}
+	for text, want := range cases {
+		t.Run(text, func(t *testing.T) {
+			w := markettest.NewWorld(t)
+			apply(t, storeOf(w), planRooms(t, storeOf(w),
+				"ref,host_org,outcode,lat,lon,rental_area,rent_week,bathroom\nQ1,RA2,GU2,51,-1,Guildford,100,"+text+"\n", intake.RoomOptions{}))
+			if got := w.Room(w.RoomIDs()[0]).Facts.Bathroom; got != want {
+				t.Errorf("it is %v", got)
+			}
+		})
+	}
 }

@@ -75,11 +75,11 @@ func TestTheOriginalListMendsCutTitles(t *testing.T) {
 
 func TestABookedRoomThatWasSwappedIsLeftToALead(t *testing.T) {
 	w := withCutTitles(t, atAcacia+atMill, "Room at [removed]")
-	theRooms := w.rooms()
-	w.bring("stays", "stays.csv", strings.Replace(adasStay, "Room", "Room reference", 1)+theRooms[0].Room.String())
-	for i, r := range theRooms {
+	listed := w.rooms()
+	w.bring("stays", "stays.csv", strings.Replace(adasStay, "Room", "Room reference", 1)+listed[0].Room.String())
+	for i, r := range listed {
 		facts := must(w.here.RoomDetail(t.Context(), r.Room))(w).Facts
-		facts.Home = theRooms[1-i].Home
+		facts.Home = listed[1-i].Home
 		w.do(rooms.ChangeRoom{Room: r.Room, Facts: facts})
 	}
 	p := w.preview("rooms", lettings+atAcacia+atMill)

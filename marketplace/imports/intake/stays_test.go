@@ -275,3 +275,22 @@ func TestAFinishedStayThatWasExtendedGetsABooking(t *testing.T) {
 	expect.Equal(t, w.booked(), "Ana Lopez arrived 10 £70.00")
 	expect.Equal(t, w.nights(), 19)
 }
+
+func TestRentOwedSaysThatItLeavesOutFinishedStays(t *testing.T) {
+	w := withHosts(t, false)
+	said := w.bring("stays", "stays.csv", stayHeadings+"Ana Lopez,Nora Field,2027-02-10,2027-03-05,70,Finished\n"+
+		"Bea Cruz,Omar Hill,2027-02-10,2027-03-01,84,Left")
+	expect.Contains(t, said, "not in rent owed")
+	expect.Lacks(t, said, "unknown status")
+	expect.Contains(t, fmt.Sprint(w.owed().Warnings()), "leaves out 1 stay that")
+}
+
+func TestIncomeSaysThatItLeavesOutAnUnrecordedArrival(t *testing.T) {
+	w := withHosts(t, false)
+	w.bring("stays", "stays.csv", stayHeadings+"Ana Lopez,Nora Field,2027-04-01,2027-04-15,70,Confirmed")
+	years := func() []nights.HostYear { return must(w.here.HostYears(t.Context(), w.member("Nora Field")))(w) }
+	expect.Equal(t, years()[0].Unrecorded, 0)
+	w.now = w.now.AddDate(0, 2, 0)
+	expect.Contains(t, years()[0].Notes(core.DateOf(w.now))[0], "leave out 5 booked nights")
+	expect.Equal(t, years()[1].Unrecorded, 9)
+}

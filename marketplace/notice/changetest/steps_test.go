@@ -68,9 +68,9 @@ func wait(days int) step {
 }
 
 var (
-	stop         = by(coordinator, func(s scene) safety.StopPlacements { return safety.StopPlacements{Subject: s.member} })
-	leave        = by(coordinator, func(s scene) leaver.Leave { return leaver.Leave{Person: s.member} })
-	changesMerge = by(coordinator, func(s scene) merge.Merge {
+	stop           = by(coordinator, func(s scene) safety.StopPlacements { return safety.StopPlacements{Subject: s.member} })
+	leave          = by(coordinator, func(s scene) leaver.Leave { return leaver.Leave{Person: s.member} })
+	mergeDuplicate = by(coordinator, func(s scene) merge.Merge {
 		return merge.Merge{Keep: s.member, Duplicate: s.duplicate}
 	})
 	loseComputer = by(coordinator, func(s scene) members.RevokeDevice {

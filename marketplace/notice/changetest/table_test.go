@@ -89,10 +89,10 @@ var memberChanges = []row{
 		by(host, func(scene) members.RenameMember { return members.RenameMember{Name: memberName + "-Jones"} })),
 	change("the member's number is removed", ". . P L | . P | . P .",
 		by(host, func(s scene) amend.SetContact { return amend.SetContact{Person: s.member, Phone: new("")} })),
-	change("a duplicate record is merged", harmless, changesMerge),
+	change("a duplicate record is merged", harmless, mergeDuplicate),
 	change("a stopped duplicate is merged", stopped,
-		by(coordinator, func(s scene) safety.StopPlacements { return safety.StopPlacements{Subject: s.duplicate} }), changesMerge),
-	change("a merge is undone", harmless, changesMerge,
+		by(coordinator, func(s scene) safety.StopPlacements { return safety.StopPlacements{Subject: s.duplicate} }), mergeDuplicate),
+	change("a merge is undone", harmless, mergeDuplicate,
 		by(coordinator, func(s scene) merge.Undo { return merge.Undo{Duplicate: s.duplicate} })),
 }
 

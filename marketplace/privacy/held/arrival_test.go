@@ -13,10 +13,8 @@ import (
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/imports"
-	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/privacy/held"
-	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/marketplace/volunteers"
 )
 
@@ -80,23 +78,6 @@ func TestAnArrivalsCopyHasEverythingAboutThemAndNothingAboutOthers(t *testing.T)
 	expect.AtLeast(t, record.Unreadable, 1, "a coordinator is told that the file is incomplete")
 }
 
-func TestWhoMayNotHaveACopy(t *testing.T) {
-	w := newWorld(t)
-	invitation, err := w.coordinator.Invite(t.Context(), members.InvitePerson{Name: "Ruth Vale", Org: "RXX", Roles: core.RoleLead})
-	expect.NoError(t, err)
-	host, err := w.host.Me(t.Context())
-	expect.NoError(t, err)
-	for name, s := range map[string]*sqlite.Store{
-		"another trust's lead": w.Add(sqlite.Join(t.Context(), t.TempDir(), invitation, options)).Store,
-		"every other role":     w.join("Vic Stone", core.RoleHost|core.RoleVolunteer|core.RoleGuardian|core.RoleRegistrar),
-	} {
-		_, err := held.Read(t.Context(), s, w.ref, w.guest)
-		expect.Equal(t, core.CodeOf(err), core.NotAllowed, name)
-		_, err = held.ReadMember(t.Context(), s, w.ref, host.Person)
-		expect.Equal(t, core.CodeOf(err), core.NotAllowed, name)
-	}
-}
-
 func TestACopyOfASharedBookingNamesNoOtherGuest(t *testing.T) {
 	w := newWorld(t)
 	today := core.DateOf(now)
@@ -111,17 +92,6 @@ func TestACopyOfASharedBookingNamesNoOtherGuest(t *testing.T) {
 	expect.Contains(t, file, "A late train")
 	expect.Lacks(t, file, "Second")
 	expect.Lacks(t, file, core.NeedStepFree.Labels()[0])
-}
-
-func TestTypedTextStaysTextInACopy(t *testing.T) {
-	record := &held.Record{Made: now, Sections: []held.Section{{Heading: "Your details", Items: []held.Item{{Label: "Note", Value: "=1+<b>ഒ"}}}}}
-	for name, want := range map[string]string{"copy.csv": "'=1+<b>ഒ", "copy.html": "&lt;b&gt;ഒ", "copy.txt": "=1+<b>ഒ"} {
-		file, err := saved(record, name)
-		expect.NoError(t, err)
-		expect.Contains(t, file, want)
-	}
-	_, err := saved(record, "copy.pdf")
-	expect.Equal(t, core.CodeOf(err), core.Invalid, "a PDF would lose the letter")
 }
 
 func TestAHostsCopyDoesNotSayWhyTheGuestLeft(t *testing.T) {

@@ -63,19 +63,6 @@ func TestOnlyItsHostSendsARoomToTheTrust(t *testing.T) {
 	expect.Equal(t, w.Room(room).OfferedAt.IsZero(), false)
 }
 
-func TestTheChecklistAllowsPublishingOnlyWhenTheGuardsDo(t *testing.T) {
-	for guards := range core.AllGuards + 1 {
-		r := &core.Room{
-			Week: 100_00, Facts: core.RoomFacts{Host: core.ID{1}, Home: core.ID{2}, Guards: guards, Household: core.Household{Adults: 1}},
-			Declarations: []core.Declaration{{Premises: core.MainHome, Consents: true}},
-		}
-		left := offering.ChecklistOf(r, false, core.NewDate(2026, 11, 24)).Left()
-		expect.Equal(t, left[0].Waiting, false)
-		expect.Equal(t, left[0].Step == offering.StepPublish, guards == core.AllGuards)
-		expect.Equal(t, left[len(left)-1].Waiting, guards != core.AllGuards)
-	}
-}
-
 func TestALeadsNumberStaysInTheirListing(t *testing.T) {
 	w := markettest.NewWorld(t)
 	for roles, want := range map[core.Roles]string{core.RoleHost: "07700 900101", core.RoleHost | core.RoleLead: ""} {

@@ -12,6 +12,7 @@ import (
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/caution"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/guests"
@@ -281,5 +282,72 @@ func TestAWishForWorshipChangesNothingElse(t *testing.T) {
 			}
 			expect.Equal(t, s.pages(), before)
 		})
+	}
+}
+
+func (s scheme) cautions(c command.Command) string {
+	return strings.Join(caution.Load(s.T.Context(), s.lead, c).Sentences(caution.Read), " ")
+}
+
+// tourBy offers a tour for one person, by the volunteer of a pairing.
+func (s scheme) tourBy(pairing core.ID) core.ID {
+	volunteer := sure(s.lead.Pairings(s.T.Context(), volunteers.PairingFilter{IDPrefix: pairing.String()}))[0].VolunteerID
+	return s.Do(s.lead, volunteers.MakeOffer{Facts: core.OfferFacts{Kind: core.OfferTour, Volunteer: volunteer, Capacity: 1}}).Began[0]
+}
+
+func TestAnUnsuitableVolunteerIsNotSuggestedForOtherHelp(t *testing.T) {
+	for reason, suggested := range map[core.Reason]int{core.ReasonNotSuitable: 0, core.ReasonPlansChanged: 1} {
+		s := newScheme(t)
+		ada, at := s.arrival(s.lead), core.InstantOf(s.Now.AddDate(0, 0, 7))
+		buddy := s.ask(ada, core.OfferBuddy, "")
+		s.accept(buddy)
+		s.Do(s.lead, volunteers.TakeBackPairing{Pairing: buddy, Reason: reason})
+		byHand := volunteers.AskVolunteer{Arrival: ada, Offer: s.tourBy(buddy), At: at}
+		for guest, want := range map[core.ID]int{ada: suggested, s.arrival(s.lead): 1} {
+			choice := match.Choice{Kind: core.OfferTour, At: at, Arrivals: []core.ID{guest}}
+			expect.Len(t, sure(match.Read(t.Context(), s.lead, match.Propose, choice)).Matched, want, reason)
+		}
+		expect.Equal(t, strings.Contains(s.cautions(byHand), "was cancelled"), suggested == 0)
+		s.Do(s.lead, byHand)
+	}
+}
+
+func TestAFullTourIsRefusedAsFull(t *testing.T) {
+	s := newScheme(t)
+	ask := volunteers.AskVolunteer{Arrival: s.arrival(s.lead), At: core.InstantOf(s.Now.AddDate(0, 0, 7))}
+	ask.Offer = s.tourBy(s.ask(ask.Arrival, core.OfferBuddy, ""))
+	s.accept(s.Do(s.lead, ask).Began[0])
+	ask.Arrival = s.arrival(s.lead)
+	_, err := s.lead.Do(t.Context(), ask)
+	expect.Contains(t, core.Sentence(err), "is full")
+}
+
+func TestRemovingAWishSaysThatItsMatchContinues(t *testing.T) {
+	s := newScheme(t)
+	ada := s.arrival(s.lead)
+	s.Do(s.lead, wishes(ada, "mentor", "bank"))
+	for kind, remove := range map[core.OfferKind]command.Command{
+		core.OfferBuddy: arrivals.RecordAnswers{Arrival: ada, Buddy: core.WishNo}, core.OfferMentor: wishes(ada, "bank"),
+	} {
+		pairing := s.ask(ada, kind, "")
+		s.accept(pairing)
+		expect.Contains(t, s.cautions(remove), "pair take-back "+pairing.String()[:8])
+		expect.Equal(t, s.cautions(wishes(ada, "mentor")), "")
+		expect.Equal(t, s.cautions(arrivals.RecordAnswers{Arrival: ada, Buddy: core.WishYes}), "")
+		s.Do(s.lead, volunteers.TakeBackPairing{Pairing: pairing})
+		expect.Equal(t, s.cautions(remove), "")
+	}
+}
+
+func TestACoordinatorDoesNotCountAWishThatMayBeTickedInPrivate(t *testing.T) {
+	for step, forLead := range map[string]int{"career": 0, "worship": 1, "wellbeing": 1} {
+		s := newScheme(t)
+		joan := s.Invite(s.lead, members.InvitePerson{Name: "Joan Ede", Org: "RXX", Roles: core.RoleLead})
+		ada := s.arrival(joan)
+		s.Do(joan, wishes(ada, "coach", "worship"))
+		s.Do(joan, arrivals.TickStep{Arrival: ada, Step: step, State: core.StepDone})
+		expect.Len(t, sure(joan.WaitingForHelp(t.Context(), waiting.Filter{})).People, forLead)
+		expect.Equal(t, sure(s.lead.WaitingForHelp(t.Context(), waiting.Filter{})), waiting.List{Unreadable: map[string]int{"RXX": 1}})
+		expect.Len(t, s.proposed(core.OfferCoach), 0)
 	}
 }

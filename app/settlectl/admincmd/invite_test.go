@@ -1,0 +1,34 @@
+package admincmd
+
+import (
+	"testing"
+	"time"
+
+	qrcode "github.com/skip2/go-qrcode"
+
+	"settle.example/settle/sync/identity"
+	"settle.example/settle/sync/oplog"
+)
+
+// TestACodeFitsAQRCodeOfModerateDensity: 57 dots wide, which a telephone reads from a screen.
+func TestACodeFitsAQRCodeOfModerateDensity(t *testing.T) {
+	device, err := identity.New()
+	if err != nil {
+		t.Fatal(err)
+	}
+	node, until := oplog.DeviceID{1}, time.Date(2026, time.November, 24, 9, 0, 0, 0, time.UTC)
+	code, err := identity.Invitation{
+		System: oplog.Hash{1}, Subject: oplog.ID{1}, Inviter: device.ID(), Seq: 1 << 20, OneUse: identity.NewOneUseKey(), Until: until,
+		Addresses: []identity.Address{{HostPort: "settle-node.trust.invented.example:7946", Device: node}},
+	}.Code()
+	if err != nil {
+		t.Fatal(err)
+	}
+	q, err := qrcode.New(code, qrcode.Medium)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if q.VersionNumber > 10 {
+		t.Errorf("%d letters make a QR code of version %d", len(code), q.VersionNumber)
+	}
+}

@@ -1,0 +1,41 @@
+package safety_test
+
+import (
+	"testing"
+
+	"settle.example/settle/internal/test/expect"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms"
+	"settle.example/settle/marketplace/safety"
+	"settle.example/settle/marketplace/sqlite/storetest"
+	"settle.example/settle/marketplace/today"
+)
+
+func TestErasingOneSharerKeepsTheOthersAnswers(t *testing.T) {
+	k := storetest.NewKeptAway(t, core.RoleHost)
+	k.Do(k.NewHost, rooms.ChangeRoom{Room: k.NewRoom, Facts: core.RoomFacts{Guests: 2}, Was: &rooms.RoomDetail{}})
+	bea := storetest.AddArrival(t, k.Lead, k.Clock, "RXX")
+	booking := k.Do(k.Lead, bookings.RequestBooking{Room: k.NewRoom, Arrivals: []core.ID{k.Guest, bea}, Dates: k.Dates})
+	k.Do(k.NewHost, bookings.AcceptBooking{Booking: booking})
+	k.Do(k.Lead, bookings.ConfirmBooking{Booking: booking})
+	for _, guest := range []core.ID{k.Guest, bea} {
+		k.Do(k.Lead, safety.Answers{Booking: booking, From: core.SideGuest, Guest: guest, Safe: core.WishYes})
+	}
+	k.Do(k.Lead, amend.EraseSubject{Subject: k.Guest})
+	given := storetest.Must(safety.Read(t.Context(), k.Coordinator, safety.FeedbackOn, booking)).Given
+	expect.Len(t, given, 1)
+	expect.Equal(t, given[0].Guest, bea)
+}
+
+func TestAGuestWhoIsUnsafeInAHomeBeforeItsFirstNightIsMovedToday(t *testing.T) {
+	p := storetest.NewPlan(t)
+	p.MoveLanding(-9)
+	p.RunToDay(-8)
+	p.Do(p.Lead, safety.Answers{Booking: p.Booking, From: core.SideGuest, Guest: p.Guest, Safe: core.WishNo})
+	forToday := storetest.Must(p.Lead.Agenda(t.Context(), today.Query{Summary: true})).First
+	expect.AtLeast(t, len(forToday), 1)
+	expect.Equal(t, forToday[0].Title, "Adaeze Nwosu needs to move to another room")
+	expect.Contains(t, forToday[0].Detail, "in private today")
+}

@@ -188,17 +188,17 @@ func copiesWithAPast(t *testing.T) *sqlite.Store {
 	offer := storetest.Do(t, host, volunteers.MakeOffer{Facts: core.OfferFacts{Kind: core.OfferBuddy, Capacity: 1}}).Began[0]
 	storetest.Exchange(t, founder, host)
 	dates := core.Range{From: core.DateOf(c.Time) + 40, To: core.DateOf(c.Time) + 50}
-	var theBookings, pairings []core.ID
+	var requests, pairings []core.ID
 	for range 2 {
 		guest := storetest.AddArrival(t, founder, c, "RA2")
-		theBookings = append(theBookings, storetest.Do(t, founder, bookings.RequestBooking{Room: room, Arrivals: []core.ID{guest}, Dates: dates}).Began[0])
+		requests = append(requests, storetest.Do(t, founder, bookings.RequestBooking{Room: room, Arrivals: []core.ID{guest}, Dates: dates}).Began[0])
 		pairings = append(pairings, storetest.Do(t, founder, volunteers.AskVolunteer{Offer: offer, Arrival: guest}).Began[0])
 	}
 	storetest.Exchange(t, founder, host)
 	one, two, shared := twins(t, host, dir, c)
 	for i, s := range []*sqlite.Store{one, two} {
 		c.Time = c.Time.Add(time.Minute)
-		storetest.Do(t, s, bookings.AcceptBooking{Booking: theBookings[i]})
+		storetest.Do(t, s, bookings.AcceptBooking{Booking: requests[i]})
 		storetest.Do(t, s, volunteers.AnswerPairing{Pairing: pairings[i], Accept: true})
 		storetest.Do(t, s, rooms.PriceRoom{Room: storetest.AddRoom(t, s, c, 1), Week: 10000 + core.Pence(i)})
 	}
@@ -217,7 +217,7 @@ func copiesWithAPast(t *testing.T) *sqlite.Store {
 	storetest.Do(t, founder, amend.EraseSubject{Subject: storetest.AddArrival(t, founder, c, "RA2")})
 	storetest.Exchange(t, founder, node)
 	conflicts := 0
-	for _, id := range theBookings {
+	for _, id := range requests {
 		if d, err := founder.BookingDetail(context.Background(), id); err != nil || d.Fold.State == core.StateConflict {
 			conflicts++
 		}

@@ -53,9 +53,11 @@ type allClear struct{}
 func (allClear) RoomClearance(command.View, *core.Room) (command.Clearance, error) {
 	return command.Clearance{}, nil
 }
+
 func (allClear) OfferClearance(command.View, *core.Offer) (command.Clearance, error) {
 	return command.Clearance{}, nil
 }
+
 func (allClear) ConfirmCautions(command.View, *core.Room, *core.Booking) ([]string, error) {
 	return nil, nil
 }

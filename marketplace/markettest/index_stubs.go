@@ -31,7 +31,8 @@ func (Stubs) IsUnreadable(core.Ref) (bool, error)                             { 
 func (Stubs) UnreadMessages(core.ID) ([]command.UnreadMessage, error)         { return nil, nil }
 func (Stubs) LandingElsewhere([]core.Instant) ([]command.OtherLanding, error) { return nil, nil }
 func (Stubs) Diary() (*command.Diary, error)                                  { return &command.Diary{}, nil }
-func (Stubs) Memo() map[any]any                                               { return map[any]any{} }
+
+func (Stubs) Memo() map[any]any { return map[any]any{} }
 
 // HostAwayUntil leaves out the host's other rooms.
 func (Stubs) HostAwayUntil(r *core.Room) (core.Date, error) { return r.HostAwayUntil(), nil }

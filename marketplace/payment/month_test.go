@@ -85,6 +85,7 @@ type withBooks struct {
 }
 
 func (s withBooks) PaymentBooks(context.Context, string) (*payment.Books, error) { return s.books, nil }
+
 func (s withBooks) WithView(_ context.Context, read func(command.View) error) error {
 	return read(s.view)
 }

@@ -16,6 +16,7 @@ type (
 
 func (d roomDuties) Duties(v command.View) ([]core.Draft, error)  { return duty.OfRoom(v, d.room) }
 func (d offerDuties) Duties(v command.View) ([]core.Draft, error) { return duty.OfOffer(v, d.offer) }
+
 func (d systemDuties) Duties(v command.View) ([]core.Draft, error) {
 	return members.NodeDuties(v, d.system)
 }

@@ -235,7 +235,7 @@ func TwinOf(v command.View, id core.ID) (Twin, error) {
 	if err := t.readEntries(v); err != nil {
 		return t, err
 	}
-	bed, err := v.BookedElsewhere(id, core.Range{core.MinDate, core.MaxDate}, core.ID{})
+	bed, err := v.BookedElsewhere(id, core.Range{From: core.MinDate, To: core.MaxDate}, core.ID{})
 	t.bed = !bed.IsZero()
 	return t, err
 }

@@ -32,17 +32,17 @@ func (c Arrange) Decide(v command.View) ([]core.Draft, error) {
 	}
 	if c.Gap == core.GapBed {
 		if n := needOf(a, nil); days.To <= n.LostFrom && n.LostFrom < n.Wanted.To {
-			days = core.Range{n.LostFrom, n.Wanted.To}
+			days = core.Range{From: n.LostFrom, To: n.Wanted.To}
 		}
 		if days, err = afterStoppedStay(v, a, days); err != nil {
 			return nil, err
 		}
-		days = core.Range{cmp.Or(c.Nights.From, days.From), cmp.Or(c.Nights.To, days.To)}
+		days = core.Range{From: cmp.Or(c.Nights.From, days.From), To: cmp.Or(c.Nights.To, days.To)}
 	}
 	if err := rooms.CheckDates(days); err != nil {
 		return nil, err
 	}
-	fields, err := command.TidyAll(command.FieldText{"address", c.Address, core.MaxProse, core.FieldAddress})
+	fields, err := command.TidyAll(command.FieldText{Name: "address", Value: c.Address, MaxLen: core.MaxProse, Field: core.FieldAddress})
 	same := slices.IndexFunc(a.Arranged, func(x core.Arrangement) bool { return x.Gap == c.Gap && x.Days == days })
 	again := c.Gap == core.GapPickup && a.OutdatesTaxi()
 	if err != nil || same >= 0 && len(fields) == 0 && !again {
@@ -64,7 +64,7 @@ func (c Arrange) Decide(v command.View) ([]core.Draft, error) {
 // bed that they left for that room.
 func afterStoppedStay(v command.View, a *core.Arrival, nights core.Range) (core.Range, error) {
 	today := core.DateOf(v.Now())
-	id, err := v.BookedElsewhere(a.ID, core.Range{today, today + 1}, core.ID{})
+	id, err := v.BookedElsewhere(a.ID, core.Range{From: today, To: today + 1}, core.ID{})
 	if id.IsZero() {
 		return nights, err
 	}
@@ -74,7 +74,7 @@ func afterStoppedStay(v command.View, a *core.Arrival, nights core.Range) (core.
 	}
 	clearance, err := command.RoomClearance(v, r)
 	if clearance.Stopped {
-		nights = core.Range{today, max(nights.To, b.Dates.To)}
+		nights = core.Range{From: today, To: max(nights.To, b.Dates.To)}
 	}
 	return nights, err
 }

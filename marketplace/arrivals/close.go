@@ -197,7 +197,7 @@ func (c CloseArrival) Decide(v command.View) ([]core.Draft, error) {
 // refuseIfArrived includes a stay whose nights have passed, because its rent would still be owed.
 func refuseIfArrived(v command.View, a *core.Arrival) error {
 	today := core.DateOf(v.Now())
-	for _, nights := range []core.Range{{today, today + core.EarlyArrivalDays}, {today - core.MaxNoteAge, today}} {
+	for _, nights := range []core.Range{{From: today, To: today + core.EarlyArrivalDays}, {From: today - core.MaxNoteAge, To: today}} {
 		id, err := v.BookedElsewhere(a.ID, nights, core.ID{})
 		if err != nil {
 			return err

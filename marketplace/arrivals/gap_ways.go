@@ -82,7 +82,7 @@ func possibleWays(v command.View, g *command.Gap, a *core.Arrival) []command.Way
 		}
 	case command.CauseStaying:
 		if r, b, err := bookings.BookingOf(v, g.About); err == nil && bookings.DisputeOf(b) == nil {
-			on := bookings.RequestBooking{Room: r.ID, Arrivals: b.Guests(), Dates: core.Range{core.DateOf(v.Now()), b.Dates.To}}
+			on := bookings.RequestBooking{Room: r.ID, Arrivals: b.Guests(), Dates: core.Range{From: core.DateOf(v.Now()), To: b.Dates.To}}
 			return append([]command.Way{{Label: "Request longer stay", Do: on}}, ways...)
 		}
 	case command.CauseMoved:
@@ -109,7 +109,7 @@ func proposalWays(v command.View, g *command.Gap, a *core.Arrival) []command.Way
 		if slices.ContainsFunc(b.Changes, func(c core.BookingChange) bool { return c.State == core.ChangeRefused && c.Facts.Dates.From == from }) {
 			break
 		}
-		change, label := bookings.ProposeChange{Booking: b.ID, Side: core.SideGuest, Dates: core.Range{from, to}}, "Propose new dates"
+		change, label := bookings.ProposeChange{Booking: b.ID, Side: core.SideGuest, Dates: core.Range{From: from, To: to}}, "Propose new dates"
 		if r.Facts.BelongsTo(b.Facts.GuestOrg) {
 			change.OwnRoom, label = true, "Change the dates"
 		}
@@ -127,7 +127,7 @@ func startLater(v command.View, g *command.Gap, a *core.Arrival) (ways []command
 		return nil
 	}
 	if !bookings.IsSharedBy(b, a.ID) {
-		later := bookings.ProposeChange{Booking: b.ID, Side: core.SideGuest, Dates: core.Range{g.Nights.To, b.Dates.To}}
+		later := bookings.ProposeChange{Booking: b.ID, Side: core.SideGuest, Dates: core.Range{From: g.Nights.To, To: b.Dates.To}}
 		ways = []command.Way{{Label: "Propose new dates", Do: later, Replaces: b.Dates}}
 	}
 	ways = append(ways, command.Way{Label: "Keep these dates", Do: Arrange{Arrival: a.ID, Gap: core.GapAstray}})
@@ -193,7 +193,7 @@ func misfitWays(v command.View, g *command.Gap, a *core.Arrival) []command.Way {
 		case b.State == core.StateRequested:
 			return []command.Way{{Label: "Withdraw request", Do: bookings.WithdrawBooking{Booking: b.ID}}}
 		case g.Cause == command.CauseLeaving:
-			dates := core.Range{b.Dates.From, max(a.ElsewhereFrom(), core.DateOf(v.Now()))}
+			dates := core.Range{From: b.Dates.From, To: max(a.ElsewhereFrom(), core.DateOf(v.Now()))}
 			shorten := bookings.ProposeChange{Booking: b.ID, Side: core.SideGuest, Dates: dates}
 			ways[0] = command.Way{Label: "Propose the leaving date", Do: shorten, Replaces: b.Dates}
 		case g.Cause == command.CauseChanged && bookings.OverwrittenChange(b) != nil:

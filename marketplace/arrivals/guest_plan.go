@@ -111,7 +111,7 @@ func (p *GuestPlan) agreedRuns() (all []Run) {
 	})
 	for i, b := range beds {
 		if !b.ArrivedOn.IsZero() {
-			all = addRun(all, Run{Nights: b.Nights().Clip(core.Range{core.MinDate, tonight}), Bed: &beds[i]})
+			all = addRun(all, Run{Nights: b.Nights().Clip(core.Range{From: core.MinDate, To: tonight}), Bed: &beds[i]})
 		}
 	}
 	for _, nights := range p.imported {
@@ -135,13 +135,13 @@ func (p *GuestPlan) agreedRuns() (all []Run) {
 				nights.To = min(nights.To, home)
 			}
 			if b.ArrivedOn.IsZero() {
-				nights = core.RangeOrZero(nights.Clip(core.Range{guests.NightOf(p.arrival.Facts.At), core.MaxDate}))
+				nights = core.RangeOrZero(nights.Clip(core.Range{From: guests.NightOf(p.arrival.Facts.At), To: core.MaxDate}))
 			}
 			all = addRun(all, Run{Nights: nights, Why: command.CauseUnavailable})
 		}
 	}
 	if !home.IsZero() {
-		all = addRun(all, Run{Nights: core.Range{max(home, p.arrival.Facts.Wanted().From), core.MaxDate}, OwnHome: true})
+		all = addRun(all, Run{Nights: core.Range{From: max(home, p.arrival.Facts.Wanted().From), To: core.MaxDate}, OwnHome: true})
 	}
 	return joinRuns(all)
 }
@@ -218,7 +218,7 @@ func (p *GuestPlan) OtherBed(room core.ID, nights core.Range) (last Run) {
 	}
 	for i, b := range p.beds {
 		if isUsed := b.State == core.StateConfirmed || !b.ArrivedOn.IsZero(); isUsed && b.Room != room {
-			consider(Run{Nights: core.Range{cmp.Or(b.ArrivedOn, b.Dates.From), cmp.Or(b.LeftOn, b.Dates.To)}, Bed: &p.beds[i]})
+			consider(Run{Nights: core.Range{From: cmp.Or(b.ArrivedOn, b.Dates.From), To: cmp.Or(b.LeftOn, b.Dates.To)}, Bed: &p.beds[i]})
 		}
 	}
 	if p.arrival == nil {
@@ -239,7 +239,7 @@ func (p *GuestPlan) IsBeingMoved() bool {
 
 // Destination returns where a volunteer takes the guest at a time. In the early hours, that may be the next night's bed.
 func (p *GuestPlan) Destination(at core.Instant) Run {
-	nights := core.Range{guests.NightOf(at), at.Date() + 1}
+	nights := core.Range{From: guests.NightOf(at), To: at.Date() + 1}
 	for _, r := range p.agreedRuns() {
 		if r.Nights.Overlaps(nights) {
 			return r
@@ -253,7 +253,7 @@ func (p *GuestPlan) Redirected(at, agreed core.Instant) (changed core.Instant) {
 	going := p.Destination(at)
 	bed := cmp.Or(going.Bed, &JourneyBed{})
 	for _, old := range p.beds {
-		wasFirst := !old.Accepted.IsZero() && old.Dates.Overlaps(core.Range{guests.NightOf(at), at.Date() + 1})
+		wasFirst := !old.Accepted.IsZero() && old.Dates.Overlaps(core.Range{From: guests.NightOf(at), To: at.Date() + 1})
 		if going.HasBed() && wasFirst && old.Ended > agreed && old.Room != bed.Room {
 			changed = max(changed, old.Ended, bed.Accepted)
 		}
@@ -310,7 +310,7 @@ func (p *GuestPlan) Gaps() []command.Gap {
 	all := slices.Clone(p.misfits)
 	for _, r := range p.agreedRuns() {
 		if !r.HasBed() {
-			until := core.Span{math.MinInt64, core.StartOf(r.Nights.To)}
+			until := core.Span{From: math.MinInt64, Until: core.StartOf(r.Nights.To)}
 			all = append(all, command.Gap{Kind: core.GapBed, Cause: r.Why, Nights: r.Nights, Holds: until, Shows: until})
 		}
 	}
@@ -392,7 +392,7 @@ func (p *GuestPlan) withTaxi(gaps []command.Gap) []command.Gap {
 	gaps = slices.DeleteFunc(gaps, func(g command.Gap) bool {
 		return g.Kind == core.GapPickup && (g.Cause == command.CauseNone || p.meeterLeft)
 	})
-	until := core.Span{math.MinInt64, core.LandedBy(lands)}
+	until := core.Span{From: math.MinInt64, Until: core.LandedBy(lands)}
 	if expected > lands.Date() {
 		until.Until = core.StartOf(expected + 1)
 	}

@@ -18,7 +18,9 @@ import (
 // In these plans Ada lands at 15:00 on day 0, and wants 10 nights.
 var planDay = core.NewDate(2027, time.March, 10)
 
-func planNights(from, to core.Date) core.Range { return core.Range{planDay + from, planDay + to} }
+func planNights(from, to core.Date) core.Range {
+	return core.Range{From: planDay + from, To: planDay + to}
+}
 
 func planOn(day core.Date) JourneyInput {
 	facts := core.ArrivalFacts{At: core.LondonTime(planDay, 15*time.Hour), Airport: "LHR", Nights: 10}

@@ -104,5 +104,5 @@ func RemindedDays(sets []command.Statement, today core.Date) core.Range {
 			}
 		}
 	}
-	return core.Range{today - core.Date(after) - assumedStart - lookBack, today + core.Date(before) + 1}
+	return core.Range{From: today - core.Date(after) - assumedStart - lookBack, To: today + core.Date(before) + 1}
 }

@@ -69,7 +69,7 @@ func (j *Journey) IsHost(person core.ID) bool {
 func (j *Journey) HasBedOutside() bool {
 	a := j.plan.arrival
 	return a != nil && slices.ContainsFunc(a.Arranged, func(x core.Arrangement) bool {
-		return x.Gap == core.GapBed && !a.StandsForHome(x) && j.plan.nightsOutside(x).Overlaps(core.Range{j.Today, j.Today + 1})
+		return x.Gap == core.GapBed && !a.StandsForHome(x) && j.plan.nightsOutside(x).Overlaps(core.Range{From: j.Today, To: j.Today + 1})
 	})
 }
 
@@ -112,7 +112,7 @@ func refuseIfClosed(v command.View, a *core.Arrival, isCall bool) error {
 		return nil
 	}
 	if today := core.DateOf(v.Now()); isCall && takesCalls(a) {
-		staying, err := v.BookedElsewhere(a.ID, core.Range{today - 1, today + 1}, core.ID{})
+		staying, err := v.BookedElsewhere(a.ID, core.Range{From: today - 1, To: today + 1}, core.ID{})
 		if err != nil || !staying.IsZero() {
 			return err
 		}

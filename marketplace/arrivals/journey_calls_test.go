@@ -24,7 +24,7 @@ func TestABuddyOnlyEndsTheFirstCallOfAStayFromBeforeTheUpgrade(t *testing.T) {
 }
 
 func TestAnOutsideBedStartsTheCallsUnlessItWasAlreadyOver(t *testing.T) {
-	hotel := core.Range{shortLanding, shortLanding + 7}
+	hotel := core.Range{From: shortLanding, To: shortLanding + 7}
 	for name, c := range map[string]struct {
 		recorded, upgraded core.Date
 		starts             bool

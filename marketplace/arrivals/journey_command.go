@@ -79,7 +79,7 @@ func (c NameTeam) Decide(v command.View) ([]core.Draft, error) {
 	if member {
 		c.Name = ""
 	}
-	fields, err := command.TidyAll(command.FieldText{"name", c.Name, core.MaxLine, core.FieldName}, command.FieldText{"contact", c.Contact, core.MaxLine, core.FieldPhone})
+	fields, err := command.TidyAll(command.FieldText{Name: "name", Value: c.Name, MaxLen: core.MaxLine, Field: core.FieldName}, command.FieldText{Name: "contact", Value: c.Contact, MaxLen: core.MaxLine, Field: core.FieldPhone})
 	next := core.TeamMember{Named: member || fields[core.FieldName] != "", Person: c.Person, Name: fields[core.FieldName], Contact: fields[core.FieldPhone]}
 	switch {
 	case err != nil:

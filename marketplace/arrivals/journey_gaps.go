@@ -347,7 +347,7 @@ func (j *Journey) StayLacks() (all []Lack) {
 	home := Lack{Want: WantNextHome, Way: j.WayTo("next_home"), By: max(j.StayEnds, j.Today)}
 	switch ends := "after " + j.StayEnds.DayAndMonth(); {
 	case due && j.Home.State == core.HomeFound:
-		between := core.Range{max(j.StayEnds, j.Today), j.Home.From}
+		between := core.Range{From: max(j.StayEnds, j.Today), To: j.Home.From}
 		home.Label = "no bed for " + plural.Of(between.Nights(), "night") + " before moving to their next home"
 		if j.Leads {
 			home.Way = bookings.FindRoomWay("Find a room", []core.ID{j.Arrival}, between)

@@ -18,7 +18,7 @@ import (
 
 func (s JourneyStep) rule() core.StepRule {
 	groups := slices.Compact(slices.Sorted(slices.Values(s.Groups)))
-	return core.StepRule{s.Key, s.Phase, s.Who, groups, s.If, s.From, s.Days, s.Floor, s.Off, s.Private}
+	return core.StepRule{Key: s.Key, Phase: s.Phase, Who: s.Who, Groups: groups, If: s.If, From: s.From, Days: s.Days, Floor: s.Floor, Off: s.Off, Private: s.Private}
 }
 
 // Equal reports whether two steps agree in all that a trust can edit.

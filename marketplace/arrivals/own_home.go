@@ -12,7 +12,7 @@ import (
 
 // needOf is the only place that decides which nights a guest needs.
 func needOf(a *core.Arrival, beds []command.PlannedBed) guests.BedNeed {
-	n := guests.BedNeed{a.Facts.Wanted(), a.Housing.From, a.Housing.LostFrom}
+	n := guests.BedNeed{Wanted: a.Facts.Wanted(), HomeFrom: a.Housing.From, LostFrom: a.Housing.LostFrom}
 	for _, b := range beds {
 		// A stay that is under way says how long a bed is needed, whatever the record says. If the record has no number
 		// of nights, so does a booking that the guest has lost.
@@ -61,7 +61,7 @@ func (c RecordOwnHome) Decide(v command.View) ([]core.Draft, error) {
 		home.From = min(today, max(home.From, cmp.Or(a.Housing.From, today)))
 	}
 	for from := today; ; {
-		id, err := v.BookedElsewhere(a.ID, core.Range{from, core.MaxDate}, core.ID{})
+		id, err := v.BookedElsewhere(a.ID, core.Range{From: from, To: core.MaxDate}, core.ID{})
 		if err != nil {
 			return nil, err
 		}

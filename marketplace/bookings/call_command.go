@@ -122,7 +122,7 @@ func (c AdvanceCalls) Decide(v command.View) (drafts []core.Draft, err error) {
 				continue
 			}
 			// After a move to another trust, only the old one's leads can withdraw, and only the new one's can note it.
-			if more, err := (WithdrawBooking{Booking: r.Booking.ID}).Decide(command.DryRun{v}); err == nil {
+			if more, err := (WithdrawBooking{Booking: r.Booking.ID}).Decide(command.DryRun{View: v}); err == nil {
 				if drafts = append(drafts, more...); speaks {
 					drafts = append(drafts, turnDraft(s.Call, r.drop, r.Booking.ID))
 				}
@@ -151,7 +151,7 @@ func (s *CallStatus) forTheRest() []core.Draft {
 	needed := next.Stay
 	for _, a := range s.coming[1:] {
 		stay := a.Facts.Stay()
-		next.With, needed = append(next.With, a.ID), core.Range{min(needed.From, stay.From), max(needed.To, stay.To)}
+		next.With, needed = append(next.With, a.ID), core.Range{From: min(needed.From, stay.From), To: max(needed.To, stay.To)}
 	}
 	if next.Nights = needed.Clip(s.Nights); !next.Valid() {
 		return nil

@@ -59,7 +59,7 @@ func CallsAt(v command.View, a *core.Arrival) ([]CallStatus, error) {
 
 // readNeed narrows the nights to the longest run that has no bed otherwise.
 func (s *CallStatus) readNeed(v command.View) error {
-	ahead := core.Range{max(s.Nights.From, core.DateOf(v.Now())), s.Nights.To}
+	ahead := core.Range{From: max(s.Nights.From, core.DateOf(v.Now())), To: s.Nights.To}
 	if ahead.Nights() <= 0 {
 		s.over, s.Nights = true, s.Facts.Nights
 		return nil
@@ -274,7 +274,7 @@ func (s *CallStatus) ask(v command.View, room core.ID, asked rooms.Findings, dra
 	if unsaid := p.Needs.Unsaid(&r.Facts); unsaid != 0 {
 		note += " Please only accept if your home meets these needs: " + strings.ToLower(strings.Join(unsaid.Labels(), ", ")) + "."
 	}
-	request, err := RequestBooking{Room: room, Arrivals: s.People(), Dates: s.Nights, Note: note}.decide(command.DryRun{v}, 0)
+	request, err := RequestBooking{Room: room, Arrivals: s.People(), Dates: s.Nights, Note: note}.decide(command.DryRun{View: v}, 0)
 	if err != nil {
 		return nil, err
 	}

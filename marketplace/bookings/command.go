@@ -218,7 +218,7 @@ func (c ConfirmBooking) Decide(v command.View) ([]core.Draft, error) {
 			if occupied || c.KeepOthers {
 				continue
 			}
-			ended, err := CancelBooking{Booking: old.ID, Side: core.SideGuest, Reason: core.ReasonAlreadyPlaced}.Decide(command.DryRun{v})
+			ended, err := CancelBooking{Booking: old.ID, Side: core.SideGuest, Reason: core.ReasonAlreadyPlaced}.Decide(command.DryRun{View: v})
 			if err == nil && i == 0 && slices.Equal(old.Guests(), b.Guests()) {
 				drafts = append(drafts, ended...)
 			}
@@ -435,7 +435,7 @@ func checkFreed(v command.View, r *core.Room, request *core.Booking) (lost []cor
 	without := *r
 	without.Blocks = nil
 	for _, b := range core.SubtractRanges(rooms.BlockedNights(r), core.JoinRanges(held)) {
-		without.Blocks = append(without.Blocks, core.Block{b})
+		without.Blocks = append(without.Blocks, core.Block{Range: b})
 	}
 	return lost, Placing(&without, request, dates).refuse(v, rooms.Taken|rooms.NoGap)
 }

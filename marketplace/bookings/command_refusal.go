@@ -13,7 +13,7 @@ func refuseInState(v command.View, b *core.Booking, r *core.Room) *core.Error {
 	now := core.InstantOf(v.Now())
 	e := stateError(b, now)
 	_, guest := r.Sides(v.System(), b, v.Actor(), now.Date())
-	ahead := core.Range{max(b.Dates.From, now.Date()), b.Dates.To}
+	ahead := core.Range{From: max(b.Dates.From, now.Date()), To: b.Dates.To}
 	switch state := b.StateAt(now); {
 	case state == core.StateDraft:
 		return command.SuggestInstead(v, e, command.Way{Label: "Send request", Say: "Send the request first.", Do: RequestBooking{Booking: b.ID}})

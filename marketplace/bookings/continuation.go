@@ -60,7 +60,7 @@ func ContinuationOf(v command.View, request *core.BookingFacts, guest, instead c
 	}
 	c.Left = c.Agreed.Terms.After(used, request.Dates.From)
 	c.Keeps = c.from.ID == instead || c.from.leadsTo(request.Dates, c.Agreed.Terms)
-	if !c.from.nights.Overlaps(core.Range{core.MinDate, request.Dates.From}) {
+	if !c.from.nights.Overlaps(core.Range{From: core.MinDate, To: request.Dates.From}) {
 		c.deposit = facts.SetFor(c.from.ID).Deposit
 	}
 	return c, nil
@@ -114,7 +114,7 @@ func nearestPart(all []stayPart, nights core.Range, instead core.ID) stayPart {
 	if i := slices.IndexFunc(all, func(p stayPart) bool { return p.ID == instead }); i >= 0 {
 		return all[i]
 	}
-	first := core.Range{nights.From, nights.From + 1}
+	first := core.Range{From: nights.From, To: nights.From + 1}
 	return slices.MinFunc(all, func(x, y stayPart) int {
 		return cmp.Or(cmp.Compare(x.breakTo(nights), y.breakTo(nights)), cmp.Compare(x.breakTo(first), y.breakTo(first)),
 			cmp.Compare(y.RequestedAt, x.RequestedAt), cmp.Compare(y.nights.From, x.nights.From))

@@ -67,7 +67,7 @@ func (c CorrectBooking) run(v command.View, first ...command.Command) (*correcti
 	_, isDry := command.ViewAs[command.DryRun](v)
 	v = command.WithPast(v)
 	if isDry {
-		v = command.DryRun{v}
+		v = command.DryRun{View: v}
 	}
 	r, b, err := OnSide(v, c.Booking, core.SideNone)
 	if err != nil {
@@ -182,7 +182,7 @@ func (x *correcting) correctNights(_ *core.Room, b *core.Booking) error {
 // correctTerms proposes the booked dates and the rent. Where it can, it uses an ordinary change, which every version reads.
 func (x *correcting) correctTerms(r *core.Room, b *core.Booking) error {
 	agreed, week := b.Agreed()
-	dates := core.Range{cmp.Or(x.Dates.From, agreed.From), cmp.Or(x.Dates.To, agreed.To)}
+	dates := core.Range{From: cmp.Or(x.Dates.From, agreed.From), To: cmp.Or(x.Dates.To, agreed.To)}
 	change := ProposeChange{Booking: b.ID, Side: x.side, Dates: dates, Week: week}
 	from := x.From
 	if from <= cmp.Or(b.ArrivedOn, dates.From) {

@@ -15,7 +15,7 @@ func (x *correcting) bookAgain(r *core.Room, old *core.Booking) error {
 		return core.Errorf(core.Refused, "This booking has already been reinstated. Open the guest’s record to see the new booking.")
 	}
 	nights := cmp.Or(old.Stay(nil), old.Dates)
-	nights = core.Range{cmp.Or(x.Dates.From, nights.From), cmp.Or(x.Dates.To, nights.To)}
+	nights = core.Range{From: cmp.Or(x.Dates.From, nights.From), To: cmp.Or(x.Dates.To, nights.To)}
 	if old.Stay(nil).Nights() > 0 { // the guest came anyway, and those nights move to the new booking
 		if err := x.batch.Decide(MarkLeft{Booking: old.ID, On: old.ArrivedOn}); err != nil {
 			return err

@@ -68,7 +68,7 @@ func handDue(r *core.Room) []core.Draft {
 // blockDue blocks the nights that a host's side cancelled because they are not available. It goes with their release, so
 // no computer sees them as free, whichever one cancelled.
 func blockDue(r *core.Room, b *core.Booking, today core.Date) []core.Draft {
-	nights := core.Range{max(b.Held.From, today), b.Held.To}
+	nights := core.Range{From: max(b.Held.From, today), To: b.Held.To}
 	if !blocksNights(b) || nights.Nights() <= 0 {
 		return nil
 	}

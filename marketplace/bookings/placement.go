@@ -288,7 +288,7 @@ func (p *Placement) refuseUnreleased(v command.View) error {
 			return b
 		}
 		shortened := *b
-		shortened.Held = core.RangeOrZero(core.Range{b.Held.From, nights.From})
+		shortened.Held = core.RangeOrZero(core.Range{From: b.Held.From, To: nights.From})
 		return &shortened
 	})
 	if freed.Check(rooms.CalendarFindings) != 0 {

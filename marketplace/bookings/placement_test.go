@@ -13,7 +13,7 @@ import (
 
 func TestPlacementFindings(t *testing.T) {
 	today, ada, bea := core.NewDate(2027, 3, 1), core.ID{1}, core.ID{2}
-	now, nights := core.StartOf(today), core.Range{today + 10, today + 38}
+	now, nights := core.StartOf(today), core.Range{From: today + 10, To: today + 38}
 	type edit = func(*Placement)
 	needs := func(n core.Needs, has core.Features, bathroom core.Bathroom) edit {
 		return func(p *Placement) {
@@ -29,8 +29,8 @@ func TestPlacementFindings(t *testing.T) {
 			}
 		}
 	}
-	later := func(p *Placement) { p.Nights = core.Range{nights.To + 1, nights.To + 8} }
-	ended := func(p *Placement) { p.Room.Bookings[0].Dates = core.Range{today - 9, today - 1} }
+	later := func(p *Placement) { p.Nights = core.Range{From: nights.To + 1, To: nights.To + 8} }
+	ended := func(p *Placement) { p.Room.Bookings[0].Dates = core.Range{From: today - 9, To: today - 1} }
 	gap := func(days int) edit { return func(p *Placement) { p.Room.Facts.GapDays = days } }
 	held, requested := core.Booking{State: core.StateConfirmed, Held: nights}, core.Booking{State: core.StateRequested, RequestedAt: now}
 	var undone core.Booking
@@ -53,8 +53,12 @@ func TestPlacementFindings(t *testing.T) {
 	}{
 		{"tonight", func(p *Placement) { p.Nights.From = today }, 0},
 		{"last night", func(p *Placement) { p.Nights.From = today - 1 }, rooms.FirstNightPast},
-		{"nights that a guest left early", func(p *Placement) { p.Untold = []command.UntoldNights{{Nights: core.Range{today, nights.From + 1}}} }, rooms.Untold},
-		{"the nights after those", func(p *Placement) { p.Untold = []command.UntoldNights{{Nights: core.Range{today, nights.From}}} }, 0},
+		{"nights that a guest left early", func(p *Placement) {
+			p.Untold = []command.UntoldNights{{Nights: core.Range{From: today, To: nights.From + 1}}}
+		}, rooms.Untold},
+		{"the nights after those", func(p *Placement) {
+			p.Untold = []command.UntoldNights{{Nights: core.Range{From: today, To: nights.From}}}
+		}, 0},
 		{"stopped", func(p *Placement) { p.Clearance.Stopped = true }, rooms.Stopped},
 		{"approval is optional", unapproved(false), rooms.Unapproved},
 		{"approval is required", unapproved(true), rooms.Unapproved | rooms.Barred},
@@ -87,9 +91,9 @@ func TestPlacementFindings(t *testing.T) {
 		{"asked again since", booked(bea, core.Booking{State: core.StateDeclined}, func(p *Placement) { p.booking = core.ID{7} }), 0},
 		{"given up", booked(ada, core.Booking{State: core.StateCancelled, Reason: core.ReasonTooFar}, later), rooms.TurnedDown},
 		{"host away", func(p *Placement) { p.AwayUntil = nights.From + 1 }, rooms.HostAway},
-		{"days away on the first night", func(p *Placement) { p.DaysAway = []core.Range{{nights.From, nights.From + 1}} }, rooms.DaysAway},
+		{"days away on the first night", func(p *Placement) { p.DaysAway = []core.Range{{From: nights.From, To: nights.From + 1}} }, rooms.DaysAway},
 		{"days away around it", func(p *Placement) {
-			p.DaysAway = []core.Range{{nights.From - 3, nights.From}, {nights.From + 1, nights.To}}
+			p.DaysAway = []core.Range{{From: nights.From - 3, To: nights.From}, {From: nights.From + 1, To: nights.To}}
 		}, 0},
 		{"host back", func(p *Placement) { p.AwayUntil = nights.From }, 0},
 		{"her request", booked(ada, requested), rooms.AskedAlready},
@@ -112,9 +116,9 @@ func TestPlacementFindings(t *testing.T) {
 		{"term time", func(p *Placement) { p.Household.Availability = "Term time" }, rooms.SometimesFree},
 		{"work is close", works(0.04), 0},
 		{"work is far", works(0.05), rooms.UncheckedJourney},
-		{"an hour to work", works(0.05, core.Commute{"H", "bus", 60}), 0},
-		{"over an hour to work", works(0.01, core.Commute{"H", "bus", 65}), rooms.LongJourney},
-		{"a journey to another hospital", works(0.05, core.Commute{"X", "bus", 10}), rooms.UncheckedJourney},
+		{"an hour to work", works(0.05, core.Commute{Site: "H", By: "bus", Minutes: 60}), 0},
+		{"over an hour to work", works(0.01, core.Commute{Site: "H", By: "bus", Minutes: 65}), rooms.LongJourney},
+		{"a journey to another hospital", works(0.05, core.Commute{Site: "X", By: "bus", Minutes: 10}), rooms.UncheckedJourney},
 		{"a note", func(p *Placement) {
 			p.Party = PartyOf(&guests.ArrivalRow{Personal: core.Personal{Note: "Needs: a cot"}})
 		}, rooms.Noted},

@@ -150,7 +150,7 @@ func (p *Placement) caution(code rooms.Findings) string {
 	case code == rooms.DaysAway:
 		dates := ""
 		if away := p.awayOnFirstNight(); away.Valid() { // a search result does not have them
-			dates = " (" + core.Range{away.From, away.To - 1}.String() + ")"
+			dates = " (" + core.Range{From: away.From, To: away.To - 1}.String() + ")"
 		}
 		return "The host will be away on the first night" + dates + ". Ask them who will let the guest in."
 	case code == rooms.SometimesFree:
@@ -191,7 +191,7 @@ func withGapDays(r *core.Room, except core.ID) *core.Room {
 	for _, b := range r.Bookings {
 		for _, n := range append(b.Unheld(), b.Held) {
 			if b.ID != except && n.Nights() > 0 {
-				wide.Bookings = append(wide.Bookings, &core.Booking{Held: core.Range{n.From - gap, n.To + gap}})
+				wide.Bookings = append(wide.Bookings, &core.Booking{Held: core.Range{From: n.From - gap, To: n.To + gap}})
 			}
 		}
 	}

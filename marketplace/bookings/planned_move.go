@@ -122,7 +122,7 @@ func WaysToMove(v command.View, b *core.Booking, to *core.Booking) []command.Way
 	case lands.Date() >= to.Dates.From:
 		return []command.Way{{Label: "Cancel booking", Do: CancelBooking{Booking: b.ID, Side: core.SideGuest, Reason: core.ReasonPlansChanged}}}
 	}
-	shorten := ProposeChange{Booking: b.ID, Side: core.SideGuest, Dates: core.Range{b.Dates.From, to.Dates.From}}
+	shorten := ProposeChange{Booking: b.ID, Side: core.SideGuest, Dates: core.Range{From: b.Dates.From, To: to.Dates.From}}
 	label := "Propose the leaving date"
 	if core.LandsLate(b.Dates.From, lands) {
 		shorten.Dates.From, label = guests.NightOf(lands), "Propose new dates"
@@ -134,7 +134,7 @@ func WaysToMove(v command.View, b *core.Booking, to *core.Booking) []command.Way
 func TakeOverWay(b *core.Booking, room core.ID, today core.Date) command.Way {
 	return command.Way{
 		Label: "Take over booking", Say: "You can also ask the host to continue the booking with your trust.",
-		Do: RequestBooking{Room: room, Arrivals: b.Guests(), Dates: core.Range{max(b.Dates.From, today), b.Dates.To}, Instead: b.ID},
+		Do: RequestBooking{Room: room, Arrivals: b.Guests(), Dates: core.Range{From: max(b.Dates.From, today), To: b.Dates.To}, Instead: b.ID},
 	}
 }
 
@@ -142,7 +142,7 @@ func TakeOverWay(b *core.Booking, room core.ID, today core.Date) command.Way {
 func (p *party) takesOver(r *core.Room, c RequestBooking, today core.Date) *core.Booking {
 	request := core.BookingFacts{GuestOrg: p.facts.GuestOrg, People: p.facts.People, Dates: c.Dates}
 	old, ok := r.BookingByID(c.Instead)
-	if !ok || !canBeTakenOver(old, c.Dates.From) || !old.IsTakenOverBy(&request) || c.Dates != (core.Range{max(old.Dates.From, today), old.Dates.To}) {
+	if !ok || !canBeTakenOver(old, c.Dates.From) || !old.IsTakenOverBy(&request) || c.Dates != (core.Range{From: max(old.Dates.From, today), To: old.Dates.To}) {
 		return nil
 	}
 	return old
@@ -209,7 +209,7 @@ func TakeOverDue(v command.View, r *core.Room) ([]core.Draft, error) {
 		if old == nil {
 			continue
 		}
-		due, err := ConfirmBooking{Booking: b.ID}.Decide(command.DryRun{v})
+		due, err := ConfirmBooking{Booking: b.ID}.Decide(command.DryRun{View: v})
 		if command.IsRefusal(err) { // the lead's task says why
 			continue
 		}
@@ -217,10 +217,10 @@ func TakeOverDue(v command.View, r *core.Room) ([]core.Draft, error) {
 			due = append(due, core.Draft{Subject: r.ID, Fact: &core.BookingArrivedOn{Booking: b.ID, On: b.Dates.From}})
 		}
 		if old.Week < b.Week {
-			discount, _ := ProposeChange{Booking: b.ID, Side: core.SideGuest, Week: old.Week}.Decide(command.DryRun{v}) // the bed matters more
+			discount, _ := ProposeChange{Booking: b.ID, Side: core.SideGuest, Week: old.Week}.Decide(command.DryRun{View: v}) // the bed matters more
 			due = append(due, discount...)
 		} else if old.Week > b.Week {
-			corrected, _ := repricing(command.DryRun{v}, r, b, core.SideGuest, old.Week, core.MinDate)
+			corrected, _ := repricing(command.DryRun{View: v}, r, b, core.SideGuest, old.Week, core.MinDate)
 			due = append(due, corrected...)
 		}
 		return due, err

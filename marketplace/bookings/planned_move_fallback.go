@@ -67,7 +67,7 @@ func fallback(v command.View, r *core.Room, old, request *core.Booking) []core.D
 	now, keeps := core.InstantOf(v.Now()), rooms.KeptBy(r, v.Actor().Device)
 	if c := old.ChangeFor(request); c != nil {
 		shortened := c.State == core.ChangeInEffect && old.Promised() || c.State == core.ChangeRefused && old.State == core.StateConflict
-		whole := core.Range{old.Dates.From, request.Facts.Dates.To}
+		whole := core.Range{From: old.Dates.From, To: request.Facts.Dates.To}
 		if !keeps || !shortened || old.Held != c.Facts.Dates || !r.FreeBut(whole, old.ID) {
 			return nil
 		}

@@ -19,7 +19,7 @@ func Objections(v command.View, r *core.Room, b *core.Booking) (all []command.Ob
 	if err != nil {
 		return nil, err
 	}
-	nights := core.Range{max(b.Dates.From, core.DateOf(v.Now())), b.Dates.To}
+	nights := core.Range{From: max(b.Dates.From, core.DateOf(v.Now())), To: b.Dates.To}
 	p := Placement{Room: r, Party: party, Nights: nights, booking: b.ID}
 	if err := p.Read(v, rooms.WhenRechecking); err != nil || p.Clearance.Stopped {
 		return nil, err
@@ -150,7 +150,7 @@ func (p *Placement) objection(v command.View, b *core.Booking, code rooms.Findin
 // blockedDuring objects to a booking that has blocked nights. An offline computer can block them at any stage.
 func blockedDuring(r *core.Room, b *core.Booking) command.Objection {
 	blocked := b.Dates.Without(b.Dates.Without(rooms.BlockedNights(r)...)...)
-	span, nights := core.Range{blocked[0].From, blocked[len(blocked)-1].To}, 0
+	span, nights := core.Range{From: blocked[0].From, To: blocked[len(blocked)-1].To}, 0
 	for _, x := range blocked {
 		nights += x.Nights()
 	}

@@ -85,7 +85,7 @@ func SparingTwins(v command.View, r *core.Room, due []core.Draft) ([]core.Draft,
 	var clashes []core.Range
 	for _, t := range twins {
 		for _, nights := range t.booked {
-			clashes = append(clashes, nights.Clip(core.Range{max(wanted.From, core.DateOf(v.Now())), wanted.To}))
+			clashes = append(clashes, nights.Clip(core.Range{From: max(wanted.From, core.DateOf(v.Now())), To: wanted.To}))
 		}
 	}
 	if err != nil || len(clashes) == 0 {
@@ -94,7 +94,7 @@ func SparingTwins(v command.View, r *core.Room, due []core.Draft) ([]core.Draft,
 	clashes = core.SubtractRanges(core.JoinRanges(clashes), r.Taken())
 	bed := *r
 	for _, nights := range clashes {
-		bed.Blocks = append(slices.Clip(bed.Blocks), core.Block{nights})
+		bed.Blocks = append(slices.Clip(bed.Blocks), core.Block{Range: nights})
 	}
 	due = KeeperDuties(&bed, r.Keeper, core.InstantOf(v.Now()))
 	if _, change := due[0].Fact.(*core.KeeperChanged); change { // the fold fails a change only on this room's own calendar
@@ -109,7 +109,7 @@ func SameBedDuties(v command.View, r *core.Room) ([]core.Draft, error) {
 		return nil, nil // the calendar is about to change
 	}
 	twins, err := twins(v, r)
-	past := []core.Range{{core.MinDate, core.DateOf(v.Now())}}
+	past := []core.Range{{From: core.MinDate, To: core.DateOf(v.Now())}}
 	for _, t := range twins {
 		was, is := core.SubtractRanges(core.JoinRanges(t.Blocked), past), core.JoinRanges(t.booked)
 		for _, b := range r.Bookings { // both guests' leads have a task about that

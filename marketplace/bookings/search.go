@@ -64,7 +64,7 @@ func Vacancies(r *core.Room, sys *core.System, now core.Instant) []core.Range {
 			}
 		}
 	}
-	return core.SubtractRanges([]core.Range{{now.Date() + core.Date(r.Facts.NoticeDays), core.MaxDate}}, core.JoinRanges(taken))
+	return core.SubtractRanges([]core.Range{{From: now.Date() + core.Date(r.Facts.NoticeDays), To: core.MaxDate}}, core.JoinRanges(taken))
 }
 
 // HiddenRooms explains the lapsed, paused and unpublished listings that a search leaves out. It is empty if there are none.
@@ -101,7 +101,7 @@ func (h *RoomHit) Facts() *core.RoomFacts {
 // AlternativeSearch asks for rooms that are free for what is left of the booking's nights, near its room; ok is false
 // where nothing is left.
 func AlternativeSearch(r *core.Room, b *core.Booking, today core.Date) (s RoomSearch, ok bool) {
-	dates := core.Range{max(b.Dates.From, today), b.Dates.To}
+	dates := core.Range{From: max(b.Dates.From, today), To: b.Dates.To}
 	if dates.Nights() <= 0 {
 		return RoomSearch{}, false
 	}

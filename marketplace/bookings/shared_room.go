@@ -80,7 +80,7 @@ func (c RestoreGuest) Decide(v command.View) ([]core.Draft, error) {
 		return nil, err
 	}
 	now := core.InstantOf(v.Now())
-	if ahead := (core.Range{max(b.Dates.From, now.Date()), b.Dates.To}); ahead.Nights() > 0 && b.StateAt(now).In(sharedStates...) {
+	if ahead := (core.Range{From: max(b.Dates.From, now.Date()), To: b.Dates.To}); ahead.Nights() > 0 && b.StateAt(now).In(sharedStates...) {
 		// Only a lead may learn that the guest has another room.
 		if _, _, err := OnSide(v, b.ID, core.SideGuest); err != nil {
 			return nil, err

@@ -30,7 +30,7 @@ func (c AddGuest) Decide(v command.View) ([]core.Draft, error) {
 		return nil, err
 	}
 	first := max(b.Dates.From, core.DateOf(v.Now()))
-	nights := core.Range{cmp.Or(c.From, max(first, a.Facts.Wanted().From)), b.Dates.To}
+	nights := core.Range{From: cmp.Or(c.From, max(first, a.Facts.Wanted().From)), To: b.Dates.To}
 	switch {
 	case !b.State.In(core.StateConfirmed, core.StateArrived):
 		return nil, refuseInState(v, b, r)
@@ -67,7 +67,7 @@ func makeWay(v command.View, b *core.Booking, r *core.Room, request *core.Bookin
 	if b.ArrivalOverdue(core.DateOf(v.Now())) {
 		return nil, command.AttachWay(v, core.Errorf(core.Invalid, "Record the arrival of the guests who are already booked, then add the new guest."), arrivalWay(v, b))
 	}
-	c := ProposeChange{Dates: core.Range{b.Dates.From, request.Dates.From}, Week: b.Week}
+	c := ProposeChange{Dates: core.Range{From: b.Dates.From, To: request.Dates.From}, Week: b.Week}
 	fact := &core.ChangeProposed{Booking: b.ID, Side: core.SideGuest, Dates: c.Dates, Week: b.UnchangedWeek(), Deadline: request.Deadline}
 	return []core.Draft{{Subject: r.ID, Fact: fact}}, c.check(v, r, b, core.InstantOf(v.Now()))
 }

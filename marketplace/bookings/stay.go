@@ -59,7 +59,7 @@ func (c MarkArrived) Decide(v command.View) ([]core.Draft, error) {
 		return nil, err
 	}
 	plain := (m.State == core.StateConfirmed || m.State == core.StateArrived) && c.On >= b.Dates.From && c.On < b.Dates.To
-	if err := CheckNobodyElse(r, b.ID, core.Range{c.On, c.On + 1}); err != nil && !plain {
+	if err := CheckNobodyElse(r, b.ID, core.Range{From: c.On, To: c.On + 1}); err != nil && !plain {
 		return nil, err
 	}
 	var drafts []core.Draft
@@ -148,7 +148,7 @@ func (c MarkLeft) Decide(v command.View) ([]core.Draft, error) {
 	last := min(b.Dates.To, b.Held.To)
 	plain := (m.State == core.StateArrived || m.State == core.StateEndedEarly || m.State == core.StateCompleted) && c.On >= m.Came && c.On <= last && !m.Came.IsZero()
 	if !plain {
-		if err := CheckNobodyElse(r, b.ID, core.Range{b.ArrivedOn, c.On}); err != nil {
+		if err := CheckNobodyElse(r, b.ID, core.Range{From: b.ArrivedOn, To: c.On}); err != nil {
 			return nil, err
 		}
 	}
@@ -271,7 +271,7 @@ func (c *RequestBooking) split(today core.Date) (over, ahead core.Range) {
 	if !c.Booking.IsZero() || c.Dates.From >= today {
 		return core.Range{}, c.Dates
 	}
-	return core.Range{c.Dates.From, min(c.Dates.To, today)}, core.RangeOrZero(core.Range{today, c.Dates.To})
+	return core.Range{From: c.Dates.From, To: min(c.Dates.To, today)}, core.RangeOrZero(core.Range{From: today, To: c.Dates.To})
 }
 
 // note drafts a StayNoted for past nights that were agreed outside Settle, for example by telephone.

@@ -56,7 +56,7 @@ func (c BookCurrentStay) ask(v command.View, r *core.Room) error {
 	if err != nil || c.LivesThere {
 		return err
 	}
-	placement := Placement{Room: r, Party: p.Party, Nights: core.Range{core.DateOf(v.Now()), c.Nights.To}}
+	placement := Placement{Room: r, Party: p.Party, Nights: core.Range{From: core.DateOf(v.Now()), To: c.Nights.To}}
 	if err := placement.Read(v, livingThere); err != nil {
 		return err
 	}

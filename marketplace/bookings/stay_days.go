@@ -23,7 +23,7 @@ type StayDays struct {
 
 // StayDaysOfRow returns the days of a booking whose guests are due at some times. Without those, it is as recorded or booked.
 func StayDaysOfRow(b *BookingRow, dues []core.Due) StayDays {
-	paid := core.Range{cmp.Or(b.ArrivedOn, b.Dates.From), cmp.Or(b.LeftOn, b.Dates.To)}
+	paid := core.Range{From: cmp.Or(b.ArrivedOn, b.Dates.From), To: cmp.Or(b.LeftOn, b.Dates.To)}
 	d := StayDays{Booked: b.Dates, Paid: paid, MovesIn: paid.From, Recorded: !b.ArrivedOn.IsZero()}
 	if len(dues) == 0 {
 		d.OnlyRent = d.Recorded && b.ArrivedOn == b.Dates.From

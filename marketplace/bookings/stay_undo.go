@@ -31,7 +31,7 @@ func (c UndoDeparture) Decide(v command.View) ([]core.Draft, error) {
 	case b.OnlyLeadsUndoEnd() && !guest:
 		return nil, errLeadUndoes()
 	}
-	nights := core.Range{cmp.Or(b.LeftOn, b.Dates.From), b.Dates.To}
+	nights := core.Range{From: cmp.Or(b.LeftOn, b.Dates.From), To: b.Dates.To}
 	if !b.Covers() && !r.FreeBut(b.Dates, b.ID) || CheckNobodyElse(r, b.ID, nights) != nil {
 		return nil, core.Errorf(core.NotFree, "You cannot undo this because some of the booking’s nights are now blocked or booked "+
 			"for someone else. Ask for those nights to be made available, then try again. "+
@@ -67,7 +67,7 @@ func refuseReopening(v command.View, b *core.Booking) error {
 
 // checkGuestsReturn checks that the guests can have the nights again.
 func checkGuestsReturn(v command.View, r *core.Room, b *core.Booking, nights core.Range) error {
-	ahead := core.Range{max(nights.From, core.DateOf(v.Now())), nights.To}
+	ahead := core.Range{From: max(nights.From, core.DateOf(v.Now())), To: nights.To}
 	for _, id := range b.Guests() {
 		other, _, err := bedElsewhere(v, id, core.RangeOrZero(nights), b.ID)
 		if err != nil {

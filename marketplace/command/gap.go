@@ -77,7 +77,7 @@ func (g *Gap) TellDriverBy(lands, now core.Instant) core.Instant {
 
 // Ahead returns the gap's remaining nights, or tonight if all have passed.
 func (g *Gap) Ahead(today core.Date) core.Range {
-	return core.Range{max(g.Nights.From, today), max(g.Nights.To, today+1)}
+	return core.Range{From: max(g.Nights.From, today), To: max(g.Nights.To, today+1)}
 }
 
 // ToBook returns the nights for which a room is sought. For somebody with no number of nights, only the first is known

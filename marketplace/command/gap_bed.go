@@ -75,9 +75,9 @@ func (b *PlannedBed) StillNeeded(now core.Instant) core.Range {
 	tonight := now.Date()
 	switch {
 	case !b.ArrivedOn.IsZero() && b.LeftOn.IsZero():
-		return core.Range{tonight, max(b.Dates.To, tonight+1)}
+		return core.Range{From: tonight, To: max(b.Dates.To, tonight+1)}
 	case b.Promised(core.Span{From: now}):
-		return core.Range{max(b.Dates.From, tonight), b.Dates.To}
+		return core.Range{From: max(b.Dates.From, tonight), To: b.Dates.To}
 	}
 	return core.Range{}
 }

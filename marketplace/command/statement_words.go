@@ -38,7 +38,7 @@ func WordsOf(sys *core.System, all []Statement, org string, on core.Date) Words 
 
 // Current returns the newest version of a paragraph. Its text is empty where there is none.
 func (w Words) Current(org, topic, language string) Paragraph {
-	key := core.WordsSet{org, topic, language}
+	key := core.WordsSet{Org: org, Topic: topic, Language: language}
 	for _, p := range slices.Backward(w) {
 		if p.WordsSet == key {
 			return p

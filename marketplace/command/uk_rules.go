@@ -11,7 +11,7 @@ func TaxYearOf(d core.Date) core.Range {
 	if d < core.DateOf(starts.In(y)) {
 		y--
 	}
-	return core.Range{core.DateOf(starts.In(y)), core.DateOf(starts.In(y + 1))}
+	return core.Range{From: core.DateOf(starts.In(y)), To: core.DateOf(starts.In(y + 1))}
 }
 
 // RuleOn returns the rule of assets/reference/uk_rules.csv that is in force on a day. Commands, queries and texts read

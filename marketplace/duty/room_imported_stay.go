@@ -36,7 +36,7 @@ func importedStayDue(v command.View, r *core.Room) ([]core.Draft, error) {
 		if agreed == nil {
 			continue
 		}
-		due, err := bookings.ConfirmStay(command.DryRun{v}, b.ID, agreed.From)
+		due, err := bookings.ConfirmStay(command.DryRun{View: v}, b.ID, agreed.From)
 		if !command.IsRefusal(err) { // or else the lead's task says why
 			return due, err
 		}
@@ -59,11 +59,11 @@ func importedNightsDue(v command.View, r *core.Room) ([]core.Draft, error) {
 			continue
 		}
 		if bookings.BeganEarlier(b) { // they were noted with the request, so the stay only has to end
-			if due, err := (bookings.MarkLeft{Booking: b.ID, On: b.Facts.Dates.From}).Decide(command.DryRun{v}); !command.IsRefusal(err) {
+			if due, err := (bookings.MarkLeft{Booking: b.ID, On: b.Facts.Dates.From}).Decide(command.DryRun{View: v}); !command.IsRefusal(err) {
 				return due, err
 			}
 		}
-		past := core.Range{agreed.From, b.Facts.Dates.From}
+		past := core.Range{From: agreed.From, To: b.Facts.Dates.From}
 		isNoted := func(o *core.Booking) bool {
 			return o.Facts.Dates == past && slices.Equal(o.Facts.People, b.Facts.People)
 		}

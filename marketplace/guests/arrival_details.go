@@ -69,7 +69,7 @@ func PersonalOf(fields map[core.Field]string) core.Personal {
 func PersonalFields(p core.Personal) (map[core.Field]string, error) {
 	var texts []command.FieldText
 	for _, f := range p.Texts() {
-		texts = append(texts, command.FieldText{f.Name, *f.Text, f.MaxLen, f.Field})
+		texts = append(texts, command.FieldText{Name: f.Name, Value: *f.Text, MaxLen: f.MaxLen, Field: f.Field})
 	}
 	fields, err := command.TidyAll(texts...)
 	if err == nil {

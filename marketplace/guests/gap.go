@@ -39,7 +39,7 @@ func RoomOut(state core.RoomState, left bool) command.GapCause {
 // NightsToSearch returns the nights that a search for a room starts with: those to book and, for a landing from 04:00
 // to 06:00, the night in progress as well.
 func NightsToSearch(lands core.Instant, nights int) core.Range {
-	return core.Range{NightOf(lands), (&core.ArrivalFacts{At: lands, Nights: nights}).Stay().To}
+	return core.Range{From: NightOf(lands), To: (&core.ArrivalFacts{At: lands, Nights: nights}).Stay().To}
 }
 
 // Plan is the input for computing an arrival's gaps.
@@ -67,7 +67,7 @@ func (p *Plan) Spans() []core.Span {
 	var all []core.Span
 	from := core.Instant(math.MinInt64)
 	for _, end := range slices.Compact(ends) {
-		all = append(all, core.Span{from, end})
+		all = append(all, core.Span{From: from, Until: end})
 		from = end
 	}
 	return all
@@ -85,15 +85,15 @@ func (p *Plan) During(s core.Span) []command.Gap {
 func (p *Plan) closed(s core.Span) []command.Gap {
 	for _, b := range p.Beds {
 		if b.State == core.StateArrived && b.Out != command.CauseNone {
-			return []command.Gap{{Kind: core.GapBed, Cause: b.Out, About: b.Booking, Nights: b.Dates, Shows: core.Span{math.MinInt64, core.StartOf(b.Dates.To)}}}
+			return []command.Gap{{Kind: core.GapBed, Cause: b.Out, About: b.Booking, Nights: b.Dates, Shows: core.Span{From: math.MinInt64, Until: core.StartOf(b.Dates.To)}}}
 		}
 		if (b.State != core.StateArrived || b.Shared) && b.Promised(s) || b.Asked(s) {
-			return []command.Gap{{Kind: core.GapClosed, About: b.Booking, Nights: b.Dates, Shows: core.Span{math.MinInt64, core.StartOf(b.Dates.To)}}}
+			return []command.Gap{{Kind: core.GapClosed, About: b.Booking, Nights: b.Dates, Shows: core.Span{From: math.MinInt64, Until: core.StartOf(b.Dates.To)}}}
 		}
 	}
 	for _, h := range p.Pickups {
 		if h.Expects(s) {
-			return []command.Gap{{Kind: core.GapClosed, About: h.Pairing, Shows: core.Span{math.MinInt64, core.LandedBy(h.At)}}}
+			return []command.Gap{{Kind: core.GapClosed, About: h.Pairing, Shows: core.Span{From: math.MinInt64, Until: core.LandedBy(h.At)}}}
 		}
 	}
 	return nil
@@ -117,7 +117,7 @@ func (p *Plan) bedGaps(s core.Span) []command.Gap {
 					spare = other
 				}
 				if spare.State != core.StateArrived { // else see countedTwice
-					all = append(all, command.Gap{Kind: core.GapDouble, About: spare.Booking, Nights: both, Shows: core.Span{math.MinInt64, core.StartOf(both.To)}})
+					all = append(all, command.Gap{Kind: core.GapDouble, About: spare.Booking, Nights: both, Shows: core.Span{From: math.MinInt64, Until: core.StartOf(both.To)}})
 				}
 			}
 		}
@@ -128,11 +128,11 @@ func (p *Plan) bedGaps(s core.Span) []command.Gap {
 		}
 	}
 	for _, missing := range p.Wanted.Without(held...) {
-		g := command.Gap{Kind: core.GapBed, Nights: missing, All: missing == p.Wanted && p.isWholeStay(), Shows: core.Span{math.MinInt64, core.StartOf(missing.To)}}
+		g := command.Gap{Kind: core.GapBed, Nights: missing, All: missing == p.Wanted && p.isWholeStay(), Shows: core.Span{From: math.MinInt64, Until: core.StartOf(missing.To)}}
 		if g.Cause, g.About = p.broke(missing, s); g.Cause == command.CauseNone {
 			g.Shows.From = core.StartOf(missing.From - BedAhead)
 		}
-		if g.All && !core.OverlapsAny(held, core.Range{missing.To, missing.To + BedBehind}) {
+		if g.All && !core.OverlapsAny(held, core.Range{From: missing.To, To: missing.To + BedBehind}) {
 			g.Shows.Until = max(g.Shows.Until, p.Arrival.Facts.At+BedBehind*24*60*60)
 			if p.Arrival.Facts.Nights == 0 && !p.hasSettled() { // nobody has said how long they need
 				g.Shows.Until = p.Arrival.Facts.At + core.UsualNights*24*60*60
@@ -146,14 +146,14 @@ func (p *Plan) bedGaps(s core.Span) []command.Gap {
 			if !p.early(&b) && p.Arrival.ArrangedFor(core.GapBed) { // by then, they have stayed there
 				until = p.Wanted.To
 			}
-			all = append(all, command.Gap{Kind: core.GapAstray, Cause: command.CauseMoved, About: b.Booking, Nights: b.Dates, Shows: core.Span{math.MinInt64, core.StartOf(until)}})
+			all = append(all, command.Gap{Kind: core.GapAstray, Cause: command.CauseMoved, About: b.Booking, Nights: b.Dates, Shows: core.Span{From: math.MinInt64, Until: core.StartOf(until)}})
 		}
 		if p.followsSharers(&b) || b.BeganBeforeLanding(p.Arrival) {
 			until := p.Wanted.From + BedBehind
 			if !b.Shared { // nobody may have been there, so its rent is in doubt to the end
 				until = max(until, b.Dates.To)
 			}
-			shows := core.Span{math.MinInt64, core.StartOf(until)}
+			shows := core.Span{From: math.MinInt64, Until: core.StartOf(until)}
 			all = append(all, command.Gap{Kind: core.GapAstray, Cause: command.CauseMoved, About: b.Booking, Nights: b.Dates, Shows: shows})
 		}
 	}
@@ -194,7 +194,7 @@ func (p *Plan) early(b *command.PlannedBed) bool {
 
 // stranded reports whether a bed starts well after the nights wanted and does not continue another.
 func (p *Plan) stranded(b *command.PlannedBed, held []core.Range) bool {
-	return p.Arrival.Facts.Nights > 0 && b.Dates.From > p.Wanted.To+BedBehind && !core.OverlapsAny(held, core.Range{b.Dates.From - 1, b.Dates.From}) &&
+	return p.Arrival.Facts.Nights > 0 && b.Dates.From > p.Wanted.To+BedBehind && !core.OverlapsAny(held, core.Range{From: b.Dates.From - 1, To: b.Dates.From}) &&
 		!p.Arrival.ArrangedFor(core.GapAstray) && !p.hasSettled()
 }
 
@@ -209,7 +209,7 @@ func (p *Plan) countedTwice() (all []command.Gap) {
 			if b.ArrivedOn < first.ArrivedOn {
 				first = b
 			}
-			all = append(all, command.Gap{Kind: core.GapCountedTwice, About: first.Booking, Nights: both, Shows: core.Span{math.MinInt64, core.StartOf(both.From + core.MaxNoteAge)}})
+			all = append(all, command.Gap{Kind: core.GapCountedTwice, About: first.Booking, Nights: both, Shows: core.Span{From: math.MinInt64, Until: core.StartOf(both.From + core.MaxNoteAge)}})
 		}
 	}
 	return all

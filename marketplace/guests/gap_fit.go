@@ -28,9 +28,9 @@ func (p *Plan) declined(missing core.Range) (about core.ID) {
 // replacedBeds returns a gap for each booking whose first nights, or all of them, have been arranged outside Settle.
 func (p *Plan) replacedBeds(s core.Span) (all []command.Gap) {
 	for _, b := range p.Beds {
-		nights := core.Range{b.Dates.From, b.Dates.From}
+		nights := core.Range{From: b.Dates.From, To: b.Dates.From}
 		for _, x := range p.Arrival.Arranged {
-			if ReplacesBed(x, core.Range{b.Dates.From, b.Dates.From + 1}) {
+			if ReplacesBed(x, core.Range{From: b.Dates.From, To: b.Dates.From + 1}) {
 				nights.To = max(nights.To, min(x.Days.To, b.Dates.To))
 			}
 		}
@@ -38,7 +38,7 @@ func (p *Plan) replacedBeds(s core.Span) (all []command.Gap) {
 			nights = b.Dates
 		}
 		if b.Awaited(s) && (nights == b.Dates || nights.Nights() > 0 && !p.Arrival.ArrangedFor(core.GapAstray)) {
-			shows := core.Span{math.MinInt64, core.StartOf(nights.To)}
+			shows := core.Span{From: math.MinInt64, Until: core.StartOf(nights.To)}
 			all = append(all, command.Gap{Kind: core.GapDouble, Cause: command.CauseArranged, About: b.Booking, Nights: nights, Shows: shows})
 		}
 	}
@@ -54,7 +54,7 @@ func ReplacesBed(a core.Arrangement, nights core.Range) bool {
 func (p *Plan) replacedDrivers(s core.Span) (all []command.Gap) {
 	for _, h := range p.Pickups {
 		if h.Expects(s) {
-			all = append(all, command.Gap{Kind: core.GapTwoDrivers, Cause: command.CauseArranged, About: h.Pairing, Shows: core.Span{math.MinInt64, core.LandedBy(h.At)}})
+			all = append(all, command.Gap{Kind: core.GapTwoDrivers, Cause: command.CauseArranged, About: h.Pairing, Shows: core.Span{From: math.MinInt64, Until: core.LandedBy(h.At)}})
 		}
 	}
 	return all
@@ -123,7 +123,7 @@ func (s Shortfall) Gap(b *core.Booking) command.Gap {
 // includes it. Needs and family size are encrypted and days away are a statement, so the gaps that depend on those are
 // worked out when read.
 func MisfitGap(cause command.GapCause, about core.ID, nights core.Range, until core.Instant) command.Gap {
-	during := core.Span{math.MinInt64, until}
+	during := core.Span{From: math.MinInt64, Until: until}
 	return command.Gap{Kind: core.GapMisfit, Cause: cause, About: about, Nights: nights, Holds: during, Shows: during}
 }
 

@@ -14,7 +14,7 @@ const (
 
 func (p *Plan) pickupGaps(s core.Span) []command.Gap {
 	f := &p.Arrival.Facts
-	g := command.Gap{Kind: core.GapPickup, Shows: core.Span{core.StartOf(f.At.Date() - PickupAhead), core.LandedBy(f.At)}}
+	g := command.Gap{Kind: core.GapPickup, Shows: core.Span{From: core.StartOf(f.At.Date() - PickupAhead), Until: core.LandedBy(f.At)}}
 	var meets *core.PlannedPickup
 	for i := range p.Pickups {
 		switch h := &p.Pickups[i]; {
@@ -50,7 +50,7 @@ func (p *Plan) pickupGaps(s core.Span) []command.Gap {
 func (p *Plan) spareDrivers(meets *core.PlannedPickup) (all []command.Gap) {
 	for i := range p.Pickups {
 		if h := &p.Pickups[i]; h != meets && h.State == core.PairingAccepted && !h.Gone {
-			all = append(all, command.Gap{Kind: core.GapTwoDrivers, About: h.Pairing, Shows: core.Span{math.MinInt64, core.LandedBy(h.At)}})
+			all = append(all, command.Gap{Kind: core.GapTwoDrivers, About: h.Pairing, Shows: core.Span{From: math.MinInt64, Until: core.LandedBy(h.At)}})
 		}
 	}
 	return all

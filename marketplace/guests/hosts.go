@@ -8,7 +8,7 @@ import (
 // RoomOf returns the room where an arrival sleeps on a night or, failing that, in the year after it. It may be nil.
 func RoomOf(v command.View, arrival core.ID, night core.Date) (*core.Room, error) {
 	for _, nights := range []core.Date{1, 2, JourneyLasts} {
-		booking, err := v.BookedElsewhere(arrival, core.Range{night, night + nights}, core.ID{})
+		booking, err := v.BookedElsewhere(arrival, core.Range{From: night, To: night + nights}, core.ID{})
 		if err != nil {
 			return nil, err
 		}
@@ -23,7 +23,7 @@ func RoomOf(v command.View, arrival core.ID, night core.Date) (*core.Room, error
 // dates, and has two bookings for a while when they move.
 func HostsOf(v command.View, arrival core.ID) (hosts []core.ID, _ error) {
 	today := core.DateOf(v.Now())
-	for _, nights := range []core.Range{{today - core.UsualNights, today}, {today - 1, today}, {today, today + 1}, {today, today + JourneyLasts}} {
+	for _, nights := range []core.Range{{From: today - core.UsualNights, To: today}, {From: today - 1, To: today}, {From: today, To: today + 1}, {From: today, To: today + JourneyLasts}} {
 		var booking core.ID
 		for range 2 {
 			var err error

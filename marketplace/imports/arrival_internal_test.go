@@ -11,7 +11,7 @@ import (
 func TestEveryPairOfWrappersKeepsWhatTheViewCanDo(t *testing.T) {
 	wrappers := map[string]func(command.View) command.View{
 		"batch":    func(v command.View) command.View { return command.NewBatchView(v) },
-		"dry run":  func(v command.View) command.View { return command.DryRun{v} },
+		"dry run":  func(v command.View) command.View { return command.DryRun{View: v} },
 		"imported": func(v command.View) command.View { return importedView{View: v} },
 		"lost":     func(v command.View) command.View { return &rooms.LostCache{View: v} },
 	}

@@ -45,7 +45,7 @@ func (c ImportPerson) Decide(v command.View) ([]core.Draft, error) {
 	}
 	added, err := members.InvitePerson{Name: c.Name, Org: c.Org, Roles: c.Roles}.Decide(v)
 	if err == nil {
-		_, err = command.StatementsFor(command.DryRun{v}, &core.MemberContact{Org: c.Org})
+		_, err = command.StatementsFor(command.DryRun{View: v}, &core.MemberContact{Org: c.Org})
 	}
 	if err := cmp.Or(err, command.CheckNumbers("phone", c.Phone, "")); err != nil {
 		return nil, err

@@ -75,7 +75,7 @@ func awaitVolunteer(v command.View, c volunteers.MakeOffer, who ImportPerson) ([
 	if _, err := c.Decide(v); err != nil {
 		return nil, err
 	}
-	fields, err := command.TidyAll(command.FieldText{"name", who.Name, core.MaxName, core.FieldName}, command.FieldText{"phone", who.Phone, core.MaxName, core.FieldPhone})
+	fields, err := command.TidyAll(command.FieldText{Name: "name", Value: who.Name, MaxLen: core.MaxName, Field: core.FieldName}, command.FieldText{Name: "phone", Value: who.Phone, MaxLen: core.MaxName, Field: core.FieldPhone})
 	if err != nil {
 		return nil, err
 	}

@@ -341,7 +341,7 @@ func (c ImportRoom) blocks(v command.View, r *core.Room) []core.Draft {
 	var ranges []core.Range
 	for _, w := range wanted {
 		for w.Nights() > core.MaxNights {
-			ranges = append(ranges, core.Range{w.From, w.From + core.MaxNights})
+			ranges = append(ranges, core.Range{From: w.From, To: w.From + core.MaxNights})
 			w.From += core.MaxNights
 		}
 		if w.Valid() {

@@ -95,7 +95,7 @@ func takeWords(v command.View, c *rooms.ChangeRoom, r, other *core.Room, choices
 // givenWords also puts the feature NoPets into words.
 func givenWords(v command.View, r *core.Room) (rooms.RoomWords, error) {
 	text, err := r.Words(v.Text)
-	words := rooms.RoomWords{text[core.FieldTitle], text[core.FieldDescription], text[core.FieldHouseRules], rooms.HouseholdIn(text[core.FieldHousehold], r.Facts.Features)}
+	words := rooms.RoomWords{Title: text[core.FieldTitle], Description: text[core.FieldDescription], HouseRules: text[core.FieldHouseRules], HouseholdNotes: rooms.HouseholdIn(text[core.FieldHousehold], r.Facts.Features)}
 	if r.Facts.Features.Has(core.NoPets) {
 		words.Pets = "No pets"
 	}

@@ -14,14 +14,14 @@ func CountedStays(sys *core.System, all []command.Statement) (stays []nights.Sta
 	known, late := map[bookings.ImportedStayID]core.Range{}, map[bookings.ImportedStayID][]core.LateNights{}
 	for _, s := range all {
 		if f, ok := s.Fact.(*core.StayImported); ok {
-			id := bookings.ImportedStayID{f.Org, f.Stay}
+			id := bookings.ImportedStayID{Org: f.Org, Stay: f.Stay}
 			late[id], known[id] = core.LateAfterChange(late[id], known[id], f.Nights, s.Date()), f.Nights
 		}
 	}
 	for _, s := range bookings.ImportedStays(all) {
 		f := s.Fact.(*core.StayImported)
 		stay := CountedStay(f, sys, s.Date())
-		stay.Late = late[bookings.ImportedStayID{f.Org, f.Stay}]
+		stay.Late = late[bookings.ImportedStayID{Org: f.Org, Stay: f.Stay}]
 		stays = append(stays, stay)
 	}
 	return stays

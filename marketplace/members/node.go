@@ -66,7 +66,7 @@ func WithoutHandOvers(history []*core.Entry) []*core.Entry {
 	for _, e := range history {
 		if f, ok := e.Fact.(*core.OfferLimited); ok && f.Means == 0 {
 			for back := range uint64(3) { // with its OfferChanged and RecordEdited
-				raising[core.Ref{e.Ref.Device, e.Ref.Seq - back}] = true
+				raising[core.Ref{Device: e.Ref.Device, Seq: e.Ref.Seq - back}] = true
 			}
 		}
 	}

@@ -121,7 +121,7 @@ func SelectStays(stays []Stay, f Filter, sys *core.System) []Stay {
 
 // window returns the nights that the filter asks for.
 func (f Filter) window() core.Range {
-	w := core.Range{core.MinDate, core.MaxDate}
+	w := core.Range{From: core.MinDate, To: core.MaxDate}
 	if !f.From.IsZero() {
 		w.From = f.From
 	}
@@ -199,7 +199,7 @@ func newGrouping(f Filter) grouping {
 
 func (g *grouping) add(s *Stay, host, guest string) {
 	slept, planned := core.RangeOrZero(s.Paid.Clip(g.window)), core.RangeOrZero(s.Planned.Clip(g.window))
-	all := core.Range{min(slept.From, planned.From), max(slept.To, planned.To)}
+	all := core.Range{From: min(slept.From, planned.From), To: max(slept.To, planned.To)}
 	switch {
 	case slept == core.Range{}:
 		all = planned
@@ -222,7 +222,7 @@ func (g *grouping) add(s *Stay, host, guest string) {
 		return
 	}
 	for m := core.MonthIndex(all.From); core.MonthStart(m) < all.To; m++ {
-		month := core.Range{core.MonthStart(m), core.MonthStart(m + 1)}
+		month := core.Range{From: core.MonthStart(m), To: core.MonthStart(m + 1)}
 		g.count(groupKey{key, int32(m) + 1}, s, core.RangeOrZero(slept.Clip(month)), core.RangeOrZero(planned.Clip(month)))
 	}
 }

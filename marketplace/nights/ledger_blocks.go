@@ -18,7 +18,7 @@ func BlockEnds(fixed []core.Date, stays []Stay, enough int, today core.Date) []c
 		from = ends[len(ends)-1]
 	}
 	for month := (core.MonthIndex(from)/quarter + 1) * quarter; core.MonthStart(month) <= today; month += quarter {
-		if end := core.MonthStart(month); guestsKnownIn(stays, core.Range{from, end}) >= enough {
+		if end := core.MonthStart(month); guestsKnownIn(stays, core.Range{From: from, To: end}) >= enough {
 			ends, from = append(ends, end), end
 		}
 	}

@@ -160,7 +160,7 @@ func (l *Lettings) byPremises() (main, other []Stay) {
 		s.Began = s.firstNight()
 		from := core.MinDate
 		for _, next := range append(slices.Clip(r.Declarations), core.Declaration{Since: core.MaxDate}) {
-			part, days := s, core.Range{from, next.Since}
+			part, days := s, core.Range{From: from, To: next.Since}
 			part.Paid, part.Planned = core.RangeOrZero(s.Paid.Clip(days)), core.RangeOrZero(s.Planned.Clip(days))
 			if r.PremisesOn(from).RentARoom() {
 				main = append(main, part)
@@ -229,7 +229,7 @@ func (l *Lettings) mayBeMain(h *core.Home, on core.Date) bool {
 
 // add counts a stay's nights of the year, and reports whether it has any.
 func (y *HostYear) add(s *Stay, other bool) bool {
-	year := core.Range{y.From, y.To}
+	year := core.Range{From: y.From, To: y.To}
 	slept, planned := core.RangeOrZero(s.Paid.Clip(year)), core.RangeOrZero(s.Planned.Clip(year))
 	nights := slept.Nights() + planned.Nights()
 	if nights == 0 {
@@ -250,7 +250,7 @@ func (y *HostYear) add(s *Stay, other bool) bool {
 	row := &y.PerBooking[len(y.PerBooking)-1]
 	row.Nights, row.Amount, row.Earned = row.Nights+nights, row.Amount+amount, row.Earned+earned
 	for _, part := range append(s.ByRent(slept), s.ByRent(planned)...) {
-		row.Dates = core.Range{cmp.Or(row.Dates.From, part.Nights.From), part.Nights.To}
+		row.Dates = core.Range{From: cmp.Or(row.Dates.From, part.Nights.From), To: part.Nights.To}
 		row.Calculation = RentCalculation(row.Calculation, part.Nights.Nights(), part.Week, part.Rent)
 	}
 	return true
@@ -259,7 +259,7 @@ func (y *HostYear) add(s *Stay, other bool) bool {
 // crossing returns the first night of the year with which income passes the limit.
 func crossing(stays []Stay, year core.Range, limit core.Pence) core.Date {
 	through := func(night core.Date) (sum core.Pence) {
-		upTo := core.Range{year.From, night + 1}
+		upTo := core.Range{From: year.From, To: night + 1}
 		for i := range stays {
 			s := &stays[i]
 			sum += s.income(s.Paid.Clip(upTo)) + s.income(s.Planned.Clip(upTo))

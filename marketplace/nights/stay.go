@@ -68,7 +68,7 @@ func (s *Stay) Occupied() core.Range { return s.occupiedIn(s.Paid) }
 
 // occupiedIn leaves out the nights before the guests moved in.
 func (s *Stay) occupiedIn(nights core.Range) core.Range {
-	return core.RangeOrZero(core.Range{max(nights.From, s.EmptyUntil), nights.To})
+	return core.RangeOrZero(core.Range{From: max(nights.From, s.EmptyUntil), To: nights.To})
 }
 
 // landsAfter reports whether one of several guests had not landed by the last of some nights.
@@ -128,7 +128,7 @@ func (s *Stay) SetAsideUncapped(sys *core.System, in core.Included) {
 // eachRent calls take with each rent that applies to some of the nights, and with those nights.
 func (s *Stay) eachRent(nights core.Range, take func(core.EarlierRent, core.Range)) {
 	for _, was := range s.Earlier {
-		if in := nights.Clip(core.Range{core.MinDate, was.Until}); in.Nights() > 0 {
+		if in := nights.Clip(core.Range{From: core.MinDate, To: was.Until}); in.Nights() > 0 {
 			take(was, in)
 			nights.From = in.To
 		}
@@ -183,7 +183,7 @@ func EachStay(sys *core.System, r *core.Room, today core.Date, take func(*Stay))
 		}
 		take(&s)
 		for _, nights := range more {
-			if s.Paid, s.Planned = core.RangeOrZero(core.Range{nights.From, min(nights.To, today)}), (core.Range{}); s.Paid.Nights() > 0 {
+			if s.Paid, s.Planned = core.RangeOrZero(core.Range{From: nights.From, To: min(nights.To, today)}), (core.Range{}); s.Paid.Nights() > 0 {
 				take(&s)
 			}
 		}
@@ -198,7 +198,7 @@ func slept(b *core.Booking, today core.Date) core.Range {
 			return core.Range{}
 		}
 		first := b.Noted.Nights[0]
-		return core.RangeOrZero(core.Range{first.From, min(first.To, today)})
+		return core.RangeOrZero(core.Range{From: first.From, To: min(first.To, today)})
 	}
 	if b.ArrivedOn.IsZero() {
 		return core.Range{}
@@ -207,7 +207,7 @@ func slept(b *core.Booking, today core.Date) core.Range {
 	if !b.LeftOn.IsZero() {
 		to = b.LeftOn
 	}
-	return core.RangeOrZero(core.Range{b.ArrivedOn, min(to, today)}.Clip(b.Held))
+	return core.RangeOrZero(core.Range{From: b.ArrivedOn, To: min(to, today)}.Clip(b.Held))
 }
 
 // planned returns the nights agreed and still to come.
@@ -221,5 +221,5 @@ func planned(b *core.Booking, today core.Date) core.Range {
 	default:
 		return core.Range{}
 	}
-	return core.RangeOrZero(core.Range{max(b.Dates.From, today), b.Dates.To})
+	return core.RangeOrZero(core.Range{From: max(b.Dates.From, today), To: b.Dates.To})
 }

@@ -25,10 +25,10 @@ func (s *Stay) Saving() core.Pence {
 func (s *Stay) cost(nights core.Range) (rent, average core.Pence) {
 	from := s.firstNight()
 	add := func(week, avgWeek core.Pence, until core.Date) {
-		paid := rentFrom(from, week, nights.Clip(core.Range{from, until}))
+		paid := rentFrom(from, week, nights.Clip(core.Range{From: from, To: until}))
 		rent += paid
 		if first := max(from, s.EmptyUntil); avgWeek > 0 {
-			s.eachSlept(nights.Clip(core.Range{first, until}), func(run core.Range) { average += rentFrom(first, avgWeek, run) })
+			s.eachSlept(nights.Clip(core.Range{From: first, To: until}), func(run core.Range) { average += rentFrom(first, avgWeek, run) })
 		} else {
 			average += paid
 		}

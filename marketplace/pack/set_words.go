@@ -22,7 +22,7 @@ type SetWords struct {
 
 // Decide implements [command.Command].
 func (c SetWords) Decide(v command.View) ([]core.Draft, error) {
-	fact, today := &core.WordsSet{c.Org, c.Topic, cmp.Or(c.Language, command.English)}, core.DateOf(v.Now())
+	fact, today := &core.WordsSet{Org: c.Org, Topic: c.Topic, Language: cmp.Or(c.Language, command.English)}, core.DateOf(v.Now())
 	all, err := command.StatementsFor(v, fact)
 	if err != nil {
 		return nil, err

@@ -175,7 +175,7 @@ func HomeDue(v command.View, r *core.Room) ([]core.Draft, error) {
 	next := h.Facts
 	next.Host = r.Owner
 	if !h.Facts.Limited() {
-		booked, err := v.LodgersIn(h.ID, core.Range{core.DateOf(v.Now()), core.MaxDate}, core.ID{})
+		booked, err := v.LodgersIn(h.ID, core.Range{From: core.DateOf(v.Now()), To: core.MaxDate}, core.ID{})
 		if err != nil {
 			return nil, err
 		}

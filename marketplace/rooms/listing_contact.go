@@ -36,9 +36,9 @@ type RoomContact struct {
 
 func (c RoomContact) fields() (map[core.Field]string, error) {
 	return command.TidyAll(
-		command.FieldText{"telephone number", c.Phone, core.MaxName, core.FieldPhone}, command.FieldText{"email", c.Email, core.MaxName, core.FieldEmail},
-		command.FieldText{"door notes", c.DoorNotes, core.MaxProse, core.FieldDoorNotes}, command.FieldText{"reference", c.Reference, core.MaxName, core.FieldReference},
-		command.FieldText{"name", c.HostName, core.MaxName, core.FieldName}, command.FieldText{"title", c.PrivateTitle, core.MaxName, FieldPrivateTitle},
+		command.FieldText{Name: "telephone number", Value: c.Phone, MaxLen: core.MaxName, Field: core.FieldPhone}, command.FieldText{Name: "email", Value: c.Email, MaxLen: core.MaxName, Field: core.FieldEmail},
+		command.FieldText{Name: "door notes", Value: c.DoorNotes, MaxLen: core.MaxProse, Field: core.FieldDoorNotes}, command.FieldText{Name: "reference", Value: c.Reference, MaxLen: core.MaxName, Field: core.FieldReference},
+		command.FieldText{Name: "name", Value: c.HostName, MaxLen: core.MaxName, Field: core.FieldName}, command.FieldText{Name: "title", Value: c.PrivateTitle, MaxLen: core.MaxName, Field: FieldPrivateTitle},
 	)
 }
 

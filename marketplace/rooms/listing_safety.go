@@ -60,7 +60,7 @@ func HasDatesButElectrical(fields map[core.Field]string) bool {
 }
 
 func (s RoomSafety) fields(report bool, today core.Date) (map[core.Field]string, error) {
-	fields, err := command.TidyAll(command.FieldText{"name of who vouches", s.VouchedBy, core.MaxName, core.FieldVouchedBy})
+	fields, err := command.TidyAll(command.FieldText{Name: "name of who vouches", Value: s.VouchedBy, MaxLen: core.MaxName, Field: core.FieldVouchedBy})
 	if err != nil {
 		return nil, err
 	}

@@ -19,7 +19,7 @@ func (w RoomWords) text() (map[core.Field]string, error) {
 		return nil, err
 	}
 	text, err := command.TidyAll(
-		command.FieldText{"description", w.Description, core.MaxProse, core.FieldDescription}, command.FieldText{"house rules", w.HouseRules, core.MaxProse, core.FieldHouseRules},
+		command.FieldText{Name: "description", Value: w.Description, MaxLen: core.MaxProse, Field: core.FieldDescription}, command.FieldText{Name: "house rules", Value: w.HouseRules, MaxLen: core.MaxProse, Field: core.FieldHouseRules},
 	)
 	if err != nil {
 		return nil, err

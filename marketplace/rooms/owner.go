@@ -79,7 +79,7 @@ func OwnRoomDue(v command.View, r *core.Room) ([]core.Draft, error) {
 	if joined, err := joinedAt(v); err != nil || r.OwnerNamedAfter(joined) {
 		return nil, err
 	}
-	due, err := ClaimRoom{Room: r.ID, Home: r.Facts.Home}.Decide(command.DryRun{v})
+	due, err := ClaimRoom{Room: r.ID, Home: r.Facts.Home}.Decide(command.DryRun{View: v})
 	if command.IsRefusal(err) { // as when the home is in someone else's name
 		return nil, nil
 	}

@@ -29,13 +29,13 @@ func CommitmentFor(a *core.Arrival, kind core.OfferKind, at, asked core.Instant)
 	c := Commitment{Arrival: a.ID, Kind: kind, Seats: 1, changed: max(a.LandsSince, a.AirportSince)}
 	switch begins := max(a.Facts.At, asked).Date(); {
 	case kind == core.OfferPickup && core.MayLackTime(at): // the driver has to keep the whole day free
-		c.Span = core.Span{core.LandsFrom(at), core.StartOf(at.Date() + 1)}
+		c.Span = core.Span{From: core.LandsFrom(at), Until: core.StartOf(at.Date() + 1)}
 	case kind.OneOff():
-		c.Span = core.Span{at, at + guests.PairingsApart}
+		c.Span = core.Span{From: at, Until: at + guests.PairingsApart}
 	case kind == core.OfferBuddy, kind == core.OfferHousing: // these end without anyone saying so
-		c.Span = core.Span{core.StartOf(begins), core.StartOf(begins + BuddyDays)}
+		c.Span = core.Span{From: core.StartOf(begins), Until: core.StartOf(begins + BuddyDays)}
 	default:
-		c.Span = core.Span{core.StartOf(begins), command.EndOfTime}
+		c.Span = core.Span{From: core.StartOf(begins), Until: command.EndOfTime}
 	}
 	if kind == core.OfferPickup {
 		c.Airport = a.Facts.Airport

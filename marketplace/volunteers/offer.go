@@ -191,7 +191,7 @@ func OfferToChange(v command.View, id core.ID) (*core.Offer, error) {
 
 // offerText leaves out contact details, because every member can read it. An address stays, as it may be a place to meet.
 func offerText(kind core.OfferKind, title, note string) (map[core.Field]string, error) {
-	text, err := command.TidyAll(command.FieldText{"title", title, core.MaxName, core.FieldTitle}, command.FieldText{"note", note, core.MaxProse, core.FieldOffers})
+	text, err := command.TidyAll(command.FieldText{Name: "title", Value: title, MaxLen: core.MaxName, Field: core.FieldTitle}, command.FieldText{Name: "note", Value: note, MaxLen: core.MaxProse, Field: core.FieldOffers})
 	if err != nil {
 		return nil, err
 	}

@@ -23,7 +23,7 @@ type VolunteerProfile struct {
 
 // AwayOn reports whether the volunteer is away on a day.
 func (p *VolunteerProfile) AwayOn(day core.Date) bool {
-	return core.OverlapsAny(p.Away, core.Range{day, day + 1})
+	return core.OverlapsAny(p.Away, core.Range{From: day, To: day + 1})
 }
 
 // Volunteer is a person with all their offers.
@@ -162,7 +162,7 @@ func (c DescribeVolunteer) Decide(v command.View) ([]core.Draft, error) {
 	if len(next.Away) == 0 {
 		next.Away = nil
 	}
-	fact := &core.VolunteerDescribed{person.ID, person.Org, next.Limit, next.Away, next.Group, next.Site}
+	fact := &core.VolunteerDescribed{Person: person.ID, Org: person.Org, Limit: next.Limit, Away: next.Away, Group: next.Group, Site: next.Site}
 	if !fact.Valid(today) {
 		return nil, core.Errorf(core.Invalid, "You can enter up to %d periods of time away. "+
 			"Check the dates, and select the role and workplace from the lists.", core.MaxAway).On("away")
@@ -201,8 +201,8 @@ func (w *Volunteer) addProfilesOf(v command.View, merges command.Merges) error {
 func (p *VolunteerProfile) longAbsences(weeks core.Span, today core.Date) (all []command.Objection) {
 	const holiday = 16 // days: a fortnight with its weekends
 	for _, away := range p.Away {
-		if missed := away.Clip(core.Range{weeks.From.Date(), weeks.Until.Date()}); missed.Nights() > holiday && missed.To > today {
-			words := "They are away from " + core.Range{away.From, away.To - 1}.String() + "."
+		if missed := away.Clip(core.Range{From: weeks.From.Date(), To: weeks.Until.Date()}); missed.Nights() > holiday && missed.To > today {
+			words := "They are away from " + core.Range{From: away.From, To: away.To - 1}.String() + "."
 			all = append(all, command.Objection{Cause: command.CauseChanged, Words: words, Key: "back " + away.To.String()})
 		}
 	}

@@ -174,7 +174,7 @@ func agendaOut(a *today.Agenda) todayOut {
 		}
 	}
 	for i, t := range a.FirstSteps {
-		out.FirstSteps[i].Ways = []cli.WayOut{{today.KindOf(t.Kind).Button, firstStepLines[t.Kind]}}
+		out.FirstSteps[i].Ways = []cli.WayOut{{Label: today.KindOf(t.Kind).Button, Line: firstStepLines[t.Kind]}}
 	}
 	return out
 }

@@ -21,6 +21,7 @@ type BatchView struct {
 	NewHomes, StoredHomes map[string][]core.ID // by [AddressKey]
 }
 
+// NewBatchView starts an empty batch on top of v.
 func NewBatchView(v View) *BatchView {
 	return &BatchView{View: v, born: map[core.ID][]*core.Entry{}, imports: map[[16]byte]core.ID{}, NewHomes: map[string][]core.ID{}}
 }

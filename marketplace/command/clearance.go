@@ -75,6 +75,7 @@ func OfferClearance(v View, o *core.Offer) (Clearance, error) {
 	return v.Index().Safeguards().OfferClearance(v, o)
 }
 
+// RefuseBarredOffer returns an error if the volunteer may not be asked.
 func RefuseBarredOffer(v View, o *core.Offer) error {
 	c, err := OfferClearance(v, o)
 	if err != nil {

@@ -43,6 +43,7 @@ const (
 	CauseReplaced                    // a volunteer has taken over from the transport that was arranged outside Settle
 )
 
+// EndOfTime is the latest possible instant, used when there is no deadline or end.
 const EndOfTime core.Instant = math.MaxInt64
 
 // Gap is one thing that is missing or wrong in a newcomer's plan.

@@ -82,6 +82,7 @@ func (b *PlannedBed) StillNeeded(now core.Instant) core.Range {
 	return core.Range{}
 }
 
+// IsOccupied reports whether the guest is recorded as having arrived and not yet left.
 func (b *PlannedBed) IsOccupied() bool { return !b.ArrivedOn.IsZero() && b.LeftOn.IsZero() }
 
 // GivenUpForHome returns the night from which the guest gave up a booking for their own home, or zero.

@@ -29,6 +29,7 @@ func UnacceptedObjections(v View, agreement core.ID, agreedBy string, guests []c
 	return all, err
 }
 
+// AgreementTrusts returns agreedBy and the organisation of each guest it can read, including repeats.
 func AgreementTrusts(v View, agreedBy string, guests []core.ID) []string {
 	all := []string{agreedBy}
 	for _, id := range guests {

@@ -111,13 +111,17 @@ type Personal struct {
 	Buddy, BuddyPhone, Mentor, MentorPhone string // see [Personal.Helper]
 }
 
+// These sealed fields each store one text of [Personal].
 const (
 	FieldTaxiFare   Field = 194
 	FieldWomensRoom Field = 227
 	FieldMetBy      Field = 250
 	FieldMetByPhone Field = 251
 
-	FieldBuddy, FieldBuddyPhone, FieldMentor, FieldMentorPhone Field = 290, 291, 292, 293
+	FieldBuddy       Field = 290
+	FieldBuddyPhone  Field = 291
+	FieldMentor      Field = 292
+	FieldMentorPhone Field = 293
 )
 
 // PersonalField ties one text of [Personal] to the sealed field that stores it.
@@ -177,6 +181,7 @@ func (ColleagueRecorded) Version() uint { return 1 }
 // RouteFactKey is the key of the route in [ArrivalFacts], as [RecordEdited] lists it.
 const RouteFactKey = 4
 
+// ArrivalShape lists the sealed fields and plain facts that are merged when an arrival is edited.
 var ArrivalShape = RecordShape{
 	fields: append(personalFields(false), FieldAlias, FieldNeeds, FieldLanguages, FieldRoute),
 	added:  append(personalFields(true), FieldNeeds, FieldLanguages, FieldRoute),
@@ -329,6 +334,7 @@ func (a *Arrival) change(sys *System, e *Entry, actor Actor, next *ArrivalFacts,
 	return Applied, ""
 }
 
+// Clone returns a copy with its own list of languages.
 func (f *ArrivalFacts) Clone() ArrivalFacts {
 	c := *f
 	c.Languages = slices.Clone(f.Languages)
@@ -341,6 +347,7 @@ func (f *ArrivalFacts) valid() bool {
 		ValidLanguages(f.Languages)
 }
 
+// ValidLanguages checks only the number of codes and that each has 2 to 12 bytes.
 func ValidLanguages(codes []string) bool {
 	if len(codes) > MaxLanguages {
 		return false
@@ -461,6 +468,7 @@ func withoutRetracted(sys *System, entries []*Entry) []*Entry {
 	})
 }
 
+// IsJourneyEntry reports whether the entry holds a [JourneyFact], which the pastoral person may write too.
 func IsJourneyEntry(e *Entry) bool {
 	_, ok := e.Fact.(JourneyFact)
 	return ok

@@ -493,6 +493,7 @@ func (b *Booking) ChangeFor(request *Booking) *BookingChange {
 	return nil
 }
 
+// MakesWayFor reports whether the change was written straight after a request to share, and ends the stay as that begins.
 func (c *BookingChange) MakesWayFor(request *Booking) bool {
 	return len(request.Facts.People) > 1 && c.Facts.Deadline == request.Facts.Deadline && c.Facts.Dates.To == request.Facts.Dates.From &&
 		c.ID == SubjectOf(Ref{Device: request.Began.Device, Seq: request.Began.Seq + 1})

@@ -79,6 +79,7 @@ type CallAsk struct {
 	Event   TurnEvent
 }
 
+// Valid requires a list, hours for each turn and dates. Limits on distance and rent may be zero.
 func (f *ArrivalCall) Valid() bool {
 	return len(f.List) > 0 && len(f.List) <= MaxCallList && f.Hours > 0 && f.Hours <= MaxCallHours && f.Nights.Valid() && f.Stay.Valid() &&
 		len(f.With) < MaxPeople && f.WithinKM >= 0 && f.MaxWeek >= 0

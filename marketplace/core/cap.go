@@ -62,6 +62,7 @@ type Services struct {
 	Meals     Pence `cbor:"3,keyasint,omitzero"` // instead of Breakfast
 }
 
+// Valid requires each amount to be from zero to [MaxWeek], and breakfast to cost no more than meals.
 func (s Services) Valid() bool {
 	return s.Bills >= 0 && s.Bills <= MaxWeek && s.Breakfast >= 0 && s.Breakfast <= s.Meals && s.Meals <= MaxWeek
 }

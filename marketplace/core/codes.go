@@ -255,6 +255,7 @@ const (
 	OfferHousing
 )
 
+// Known reports whether this version has a name for the kind.
 func (k OfferKind) Known() bool { return int(k) < len(offerSet) }
 
 // OneOff reports whether an offer of this kind happens once, at a time and place.
@@ -321,6 +322,7 @@ func BitNames(bits uint64, names []string) []string {
 // Enumeration is a small closed set of values, each with a machine name and a display label.
 type Enumeration []struct{ Name, Label string }
 
+// Name returns "unknown" for a value beyond the list.
 func (e Enumeration) Name(i uint8) string {
 	if int(i) < len(e) {
 		return e[i].Name

@@ -424,6 +424,7 @@ func foldEach(sys *System, entries []*Entry, apply func(*Entry, Actor) (Outcome,
 // Date returns the UK date of the entry's clock.
 func (e *Entry) Date() Date { return e.Clock.Instant().Date() }
 
+// CompareEntries sorts in fold order: see [Entry.Before].
 func CompareEntries(a, b *Entry) int {
 	switch {
 	case a.Before(b):

@@ -43,6 +43,7 @@ func FoldErasure(sys *System, entries []*Entry) (*Erasure, []Verdict) {
 	return erasure, verdicts
 }
 
+// MayErase allows a coordinator, the entry's author or the person it names. For others, an unknown device means waiting.
 func (s *System) MayErase(actor Actor, ref Ref) (Outcome, string) {
 	switch {
 	case ref.Device.IsZero() || ref.Seq == 0 || ref == s.Founded:

@@ -24,12 +24,15 @@ func (KeysPassed) Kind() string { return "keys.passed" }
 // Version implements [Fact].
 func (KeysPassed) Version() uint { return 1 }
 
+// OwnerOrg is empty, because the statement belongs to the whole system.
 func (*KeysPassed) OwnerOrg() string { return "" }
 
+// Valid requires a person, a device and 1 to [MaxKeysPassed] keys.
 func (f *KeysPassed) Valid(Date) bool {
 	return !f.Person.IsZero() && !f.Device.IsZero() && len(f.Sums) > 0 && len(f.Sums) <= MaxKeysPassed
 }
 
+// Allows accepts the member, any lead or a coordinator.
 func (f *KeysPassed) Allows(_ *System, a Actor, _ Date) bool {
 	return a.Person == f.Person || a.Roles.Has(RoleLead|RoleCoordinator)
 }
@@ -52,10 +55,13 @@ func (MemberLeft) Kind() string { return "member.left" }
 // Version implements [Fact].
 func (MemberLeft) Version() uint { return 1 }
 
+// OwnerOrg is empty, because the statement belongs to the whole system.
 func (*MemberLeft) OwnerOrg() string { return "" }
 
+// Valid accepts a missing successor, but not a member who succeeds themselves.
 func (f *MemberLeft) Valid(Date) bool {
 	return !f.Person.IsZero() && f.Person != f.Successor && len(f.Arrivals) <= MaxArrivalsLeft
 }
 
+// Allows accepts only a registrar or coordinator.
 func (*MemberLeft) Allows(_ *System, a Actor, _ Date) bool { return a.Manages() }

@@ -26,6 +26,7 @@ const (
 	maxAllowance = Pence(100_000_00)
 )
 
+// HomeShape lists the values that are merged when a home is edited. Only the address is sealed.
 var HomeShape = RecordShape{fields: []Field{FieldAddress}, facts: map[uint]string{3: "number of lodgers", 4: "Rent a Room limit"}}
 
 // FoldHome folds a home's entries. The home is nil while no birth is in effect.
@@ -126,6 +127,7 @@ func (h *Home) MayChange(sys *System, actor Actor, on Date) bool {
 	return h.Facts.MayBeWrittenBy(sys, actor, on)
 }
 
+// MayBeWrittenBy accepts the host, if there is one, and anyone who acts for the home's organisation.
 func (f *HomeAdded) MayBeWrittenBy(sys *System, actor Actor, on Date) bool {
 	return !f.Host.IsZero() && f.Host == actor.Person || sys.ActsFor(actor, f.Org, on)
 }
@@ -162,6 +164,7 @@ func (HomeShared) Kind() string { return "home.shared" }
 // Version implements [Fact].
 func (HomeShared) Version() uint { return 1 }
 
+// Allowance returns the Rent a Room limit, which is lower if somebody else also has income from the home.
 func (f *HomeShared) Allowance() Pence {
 	if f.Shared {
 		return AllowanceShared
@@ -194,6 +197,7 @@ func (h *Home) share(shared bool, since Date) {
 	}
 }
 
+// SharedDays returns the days on which somebody besides the host had letting income, or nil if nobody has.
 func (h *Home) SharedDays() []Range {
 	if h.Letting == nil {
 		return nil
@@ -218,6 +222,7 @@ const (
 	LetOnTenancy
 )
 
+// PremisesWords holds the code and label of each [Premises], in the order of their values.
 var PremisesWords = []struct{ Code, label string }{
 	{"unknown", "Not entered yet"},
 	{"main-home", "The host’s only or main home"},
@@ -289,6 +294,7 @@ func (r *Room) declare(d Declaration, on Date) (Outcome, string) {
 	return Applied, ""
 }
 
+// Check refuses a property type that does not suit the supply, and an invalid or future date. Both may be unset.
 func (d Declaration) Check(s Supply, today Date) error {
 	switch {
 	case d.Premises != PremisesUnknown && !slices.Contains(s.Premises(), d.Premises):

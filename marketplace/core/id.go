@@ -6,6 +6,7 @@ import (
 	"encoding/hex"
 )
 
+// CompareDevices orders keys byte by byte, and returns -1, 0 or 1.
 func CompareDevices(a, b DeviceID) int {
 	for i := range a {
 		if a[i] != b[i] {

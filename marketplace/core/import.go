@@ -24,8 +24,10 @@ func (ListImported) Kind() string { return "list.imported" }
 // Version implements [Fact].
 func (ListImported) Version() uint { return 1 }
 
+// OwnerOrg is empty, because the statement belongs to the whole system.
 func (*ListImported) OwnerOrg() string { return "" }
 
+// Valid requires a short code for what the rows are. The number of entries may be zero.
 func (f *ListImported) Valid(Date) bool {
 	return f.Entries >= 0 && f.Entries <= maxSeq && validKey(f.What) && f.Undoes.Seq <= maxSeq
 }
@@ -59,8 +61,10 @@ func (StayImported) Kind() string { return "stay.imported" }
 // Version implements [Fact].
 func (StayImported) Version() uint { return 1 }
 
+// OwnerOrg returns the guests' organisation, not the host's.
 func (f *StayImported) OwnerOrg() string { return f.Org }
 
+// Valid requires a stay that had ended when it was written. A removal needs only Org and Stay.
 func (f *StayImported) Valid(written Date) bool {
 	if f.Org == "" || f.Stay.IsZero() {
 		return false

@@ -8,6 +8,7 @@ import (
 // Phase is one of the four parts of a journey.
 type Phase string
 
+// StepKeyForm matches up to 48 lower-case letters, digits and underscores, starting with a letter.
 var StepKeyForm = regexp.MustCompile(`^[a-z][a-z0-9_]{0,47}$`)
 
 // TeamRole is what somebody is to a newcomer.
@@ -125,6 +126,7 @@ type NextHome struct {
 	Org       string    `cbor:"4,keyasint,omitempty"` // the guarantor, where that is an organisation
 }
 
+// Valid accepts an empty date and an empty organisation.
 func (h NextHome) Valid() bool {
 	return h.State <= HomeNotNeeded && h.Guarantor <= GuarantorNotNeeded && (h.From.IsZero() || h.From.Valid()) && (h.Org == "" || ValidOrgCode(h.Org))
 }
@@ -180,9 +182,10 @@ func (f *NextHomePlanned) Record() ID { return f.Arrival }
 func (f *JourneyCopied) Record() ID { return f.Arrival }
 
 const (
-	maxTicks     = 512
-	maxAnswers   = 256
-	HandOverDays = 14 // a replaced pastoral person's entries count this long: their computer may not have heard
+	maxTicks   = 512
+	maxAnswers = 256
+	// HandOverDays is how long a replaced pastoral person's entries count: their computer may not have heard.
+	HandOverDays = 14
 )
 
 // JourneyLog is the fold of an arrival's journey entries.
@@ -312,6 +315,7 @@ func (f *AnswersGiven) apply(l *JourneyLog, o Origin, _ Date) bool {
 	return true
 }
 
+// Valid checks the form of the step's key, but not that the step exists.
 func (f *StepTicked) Valid() bool {
 	return StepKeyForm.MatchString(f.Step) && f.State <= StepPlanned && f.On.Valid()
 }

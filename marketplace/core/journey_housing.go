@@ -9,6 +9,7 @@ type Housing struct {
 	LookingAt Instant // when they were last recorded as looking
 }
 
+// IsSettled reports whether a home has been found or none is needed.
 func (h NextHome) IsSettled() bool { return h.State == HomeFound || h.State == HomeNotNeeded }
 
 // GivesUp reports whether h no longer provides the nights that an earlier plan did.

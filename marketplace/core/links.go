@@ -15,8 +15,10 @@ func (MovePlanned) Kind() string { return "booking.linked" }
 // Version implements [Fact].
 func (MovePlanned) Version() uint { return 1 }
 
+// OwnerOrg returns the organisation whose leads may write this statement.
 func (f *MovePlanned) OwnerOrg() string { return f.Org }
 
+// Valid requires the organisation and both bookings.
 func (f *MovePlanned) Valid(Date) bool {
 	return f.Org != "" && !f.Booking.IsZero() && !f.Instead.IsZero()
 }
@@ -36,8 +38,10 @@ func (StayAgreed) Kind() string { return "stay.agreed" }
 // Version implements [Fact].
 func (StayAgreed) Version() uint { return 1 }
 
+// OwnerOrg returns the organisation whose leads may write this statement.
 func (f *StayAgreed) OwnerOrg() string { return f.Org }
 
+// Valid requires every field.
 func (f *StayAgreed) Valid(Date) bool {
 	return f.Org != "" && !f.Booking.IsZero() && !f.Room.IsZero() && f.From.Valid()
 }
@@ -54,8 +58,10 @@ func (NotMovedIn) Kind() string { return "stay.not_moved_in" }
 // Version implements [Fact].
 func (NotMovedIn) Version() uint { return 1 }
 
+// OwnerOrg returns the organisation whose leads may write this statement.
 func (f *NotMovedIn) OwnerOrg() string { return f.Org }
 
+// Valid requires the organisation and the booking.
 func (f *NotMovedIn) Valid(Date) bool { return f.Org != "" && !f.Booking.IsZero() }
 
 // MaxRanges bounds the ranges of one entry, which holds at most 64 KiB.
@@ -74,8 +80,10 @@ func (BedShared) Kind() string { return "room.same_bed" }
 // Version implements [Fact].
 func (BedShared) Version() uint { return 1 }
 
+// OwnerOrg is empty, because the statement belongs to the whole system.
 func (*BedShared) OwnerOrg() string { return "" }
 
+// Valid requires two different listings and at most [MaxRanges] valid ranges.
 func (f *BedShared) Valid(Date) bool {
 	for _, nights := range f.Blocked {
 		if !nights.Valid() {

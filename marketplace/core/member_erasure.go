@@ -14,10 +14,13 @@ func (MemberErased) Kind() string { return "member.erased" }
 // Version implements [Fact].
 func (MemberErased) Version() uint { return 1 }
 
+// OwnerOrg is empty, because the statement belongs to the whole system.
 func (*MemberErased) OwnerOrg() string { return "" }
 
+// Valid requires a person, but does not check that they are a member.
 func (f *MemberErased) Valid(Date) bool { return !f.Person.IsZero() }
 
+// Allows accepts only the member or a coordinator.
 func (f *MemberErased) Allows(_ *System, a Actor, _ Date) bool {
 	return a.Person == f.Person || a.Roles.Has(RoleCoordinator)
 }
@@ -38,6 +41,7 @@ func (RoomPhotosErased) Kind() string { return "room.photos_erased" }
 // Version implements [Fact].
 func (RoomPhotosErased) Version() uint { return 1 }
 
+// MayErasePhotos accepts a coordinator, anyone who may change the room, and the owner of a room without a host.
 func (r *Room) MayErasePhotos(sys *System, a Actor, on Date) bool {
 	owner := r.Facts.Host.IsZero() && !r.Owner.IsZero() && r.Owner == a.Person
 	return owner || a.Roles.Has(RoleCoordinator) || r.MayChange(sys, a, on)

@@ -14,8 +14,10 @@ func (MemberMerged) Kind() string { return "member.merged" }
 // Version implements [Fact].
 func (MemberMerged) Version() uint { return 1 }
 
+// OwnerOrg returns the organisation whose leads may write this statement.
 func (f *MemberMerged) OwnerOrg() string { return f.Org }
 
+// Valid refuses to merge a member into themselves. Into may be zero.
 func (f *MemberMerged) Valid(Date) bool {
 	return !f.Person.IsZero() && f.Person != f.Into && f.Org != ""
 }

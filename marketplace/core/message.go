@@ -16,12 +16,15 @@ func (MessageSent) Kind() string { return "message.sent" }
 // Version implements [Fact].
 func (MessageSent) Version() uint { return 1 }
 
+// OwnerOrg is empty, because the statement belongs to the whole system.
 func (*MessageSent) OwnerOrg() string { return "" }
 
+// Valid requires a booking and a letter, sent to the host's or the guest's side.
 func (f *MessageSent) Valid(Date) bool {
 	return !f.Booking.IsZero() && (f.To == SideHost || f.To == SideGuest) && f.Letter.Seq > 0 && f.Letter.Seq <= maxSeq
 }
 
+// Allows accepts any member, because readers check the author.
 func (*MessageSent) Allows(_ *System, a Actor, _ Date) bool { return !a.Person.IsZero() }
 
 // MessageRead records that someone has read or answered a message.
@@ -37,10 +40,13 @@ func (MessageRead) Kind() string { return "message.read" }
 // Version implements [Fact].
 func (MessageRead) Version() uint { return 1 }
 
+// OwnerOrg is empty, because the statement belongs to the whole system.
 func (*MessageRead) OwnerOrg() string { return "" }
 
+// Valid requires the message and its reader.
 func (f *MessageRead) Valid(Date) bool { return !f.Message.IsZero() && !f.Reader.IsZero() }
 
+// Allows accepts only the reader, who must be a lead or coordinator to read for the team.
 func (f *MessageRead) Allows(_ *System, a Actor, _ Date) bool {
 	return a.Person == f.Reader && (!f.ForTeam || a.Roles.Has(RoleLead|RoleCoordinator))
 }
@@ -62,8 +68,10 @@ func (ContactShared) Kind() string { return "contact.shared" }
 // Version implements [Fact].
 func (ContactShared) Version() uint { return 1 }
 
+// OwnerOrg returns the guest's organisation.
 func (f *ContactShared) OwnerOrg() string { return f.Org }
 
+// Valid requires Org, About and Of. Source and Computers may be zero.
 func (f *ContactShared) Valid(Date) bool {
 	return f.Org != "" && !f.About.IsZero() && !f.Of.IsZero() && f.Source.Seq <= maxSeq && f.Computers >= 0
 }

@@ -92,5 +92,8 @@ func (MailDomainsSet) Kind() string { return "mail.domains" }
 // Version implements [Fact].
 func (MailDomainsSet) Version() uint { return 1 }
 
+// OwnerOrg returns the organisation whose leads may write this statement.
 func (f *MailDomainsSet) OwnerOrg() string { return f.Org }
-func (f *MailDomainsSet) Valid(Date) bool  { return f.Org != "" }
+
+// Valid requires only the organisation. It does not check the domains.
+func (f *MailDomainsSet) Valid(Date) bool { return f.Org != "" }

@@ -12,5 +12,8 @@ func (RecordNoted) Kind() string { return "record.noted" }
 // Version implements [Fact].
 func (RecordNoted) Version() uint { return 1 }
 
+// OwnerOrg returns the organisation whose leads may write this statement.
 func (f *RecordNoted) OwnerOrg() string { return f.Org }
-func (f *RecordNoted) Valid(Date) bool  { return f.Org != "" }
+
+// Valid requires only the organisation, because the rest is sealed.
+func (f *RecordNoted) Valid(Date) bool { return f.Org != "" }

@@ -16,8 +16,10 @@ func (ObjectionsAccepted) Kind() string { return "objections.accepted" }
 // Version implements [Fact].
 func (ObjectionsAccepted) Version() uint { return 1 }
 
+// OwnerOrg returns the guest's organisation.
 func (f *ObjectionsAccepted) OwnerOrg() string { return f.Org }
 
+// Valid accepts up to 64 keys of up to 100 bytes each.
 func (f *ObjectionsAccepted) Valid(Date) bool {
 	const maxKeys, maxKey = 64, 100
 	tooLong := func(key string) bool { return len(key) > maxKey }

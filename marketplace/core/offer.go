@@ -108,6 +108,7 @@ const (
 	MaxPlaces   = 100 // outcodes, airports
 )
 
+// OfferShape lists the sealed fields and plain facts that are merged when an offer is edited.
 var OfferShape = RecordShape{
 	fields: []Field{FieldTitle, FieldOffers},
 	facts:  map[uint]string{3: "organisation", 4: "languages", 5: "places", 6: "airports", 7: "days", 9: "first day", 10: "last day"},
@@ -277,6 +278,7 @@ func (o *Offer) MayChange(sys *System, actor Actor, on Date) bool {
 	return o.Facts.Volunteer == actor.Person || sys.ActsFor(actor, o.Facts.Org, on)
 }
 
+// Clone returns a copy with its own lists of languages, outcodes and airports.
 func (f *OfferFacts) Clone() OfferFacts {
 	c := *f
 	c.Languages, c.Outcodes, c.Airports = slices.Clone(f.Languages), slices.Clone(f.Outcodes), slices.Clone(f.Airports)
@@ -293,6 +295,7 @@ func (f *OfferFacts) valid() bool {
 	return ValidLanguages(f.Languages) && ValidPlaceCodes(f.Outcodes) && ValidPlaceCodes(f.Airports)
 }
 
+// ValidPlaceCodes checks only the number and length of the codes, not that the places exist.
 func ValidPlaceCodes(codes []string) bool {
 	if len(codes) > MaxPlaces {
 		return false
@@ -453,8 +456,10 @@ func (VolunteerDescribed) Kind() string { return "volunteer.about" }
 // Version implements [Fact].
 func (VolunteerDescribed) Version() uint { return 1 }
 
+// OwnerOrg returns the organisation whose leads may write this, as the volunteer also may.
 func (f *VolunteerDescribed) OwnerOrg() string { return f.Org }
 
+// Valid requires a person, and limits the size of their details, which may be empty.
 func (f *VolunteerDescribed) Valid(Date) bool {
 	return !f.Person.IsZero() && f.Limit >= 0 && f.Limit <= MaxCapacity && len(f.Away) <= MaxAway &&
 		!slices.ContainsFunc(f.Away, func(r Range) bool { return !r.Valid() }) &&

@@ -2,6 +2,7 @@ package core
 
 import "slices"
 
+// MaxSuccessors limits an organisation's successors, and how far a chain of them is followed.
 const MaxSuccessors = 16
 
 // OrgOn returns an organisation's code on a date: the same code while it is valid, then its successor's, and so on. If

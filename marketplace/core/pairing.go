@@ -84,8 +84,10 @@ func (PairingTakenBack) Version() uint { return 1 }
 func (PairingFinished) Version() uint  { return 1 }
 func (ContactLogged) Version() uint    { return 1 }
 
-const MaxContacts = 2000 // two contacts a week for twenty years
+// MaxContacts allows one pairing about two contacts a week for twenty years.
+const MaxContacts = 2000
 
+// Pairing returns nil if the offer has no pairing with that ID.
 func (o *Offer) Pairing(id ID) *Pairing {
 	for _, p := range o.Pairings {
 		if p.ID == id {
@@ -283,8 +285,9 @@ const (
 )
 
 const (
-	maxNotes  = 16
-	NoteWidth = 32 // a phone number and a wish to move are padded to this, so that they look alike
+	maxNotes = 16
+	// NoteWidth is the length to which a phone number and a wish to move are padded, so that they look alike.
+	NoteWidth = 32
 )
 
 // PairingNoted adds to a pairing without changing its state. It is attached to the offer.

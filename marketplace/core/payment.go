@@ -74,13 +74,18 @@ func (PaymentDefaultSet) Version() uint { return 1 }
 // Version implements [Fact].
 func (PaymentSet) Version() uint { return 1 }
 
+// OwnerOrg returns the organisation whose leads may write this statement.
 func (f *PaymentDefaultSet) OwnerOrg() string { return f.Org }
-func (f *PaymentSet) OwnerOrg() string        { return f.Org }
 
+// OwnerOrg returns the guest's organisation.
+func (f *PaymentSet) OwnerOrg() string { return f.Org }
+
+// Valid refuses terms that have an Until date.
 func (f *PaymentDefaultSet) Valid(Date) bool {
 	return f.Org != "" && f.From.Valid() && f.Terms.Valid() && f.Terms.Until.IsZero()
 }
 
+// Valid requires the organisation, the booking and valid terms. The deposit may be zero.
 func (f *PaymentSet) Valid(Date) bool {
 	return f.Org != "" && !f.Booking.IsZero() && f.Terms.Valid() && f.Deposit >= 0
 }
@@ -98,8 +103,10 @@ func (GuestPayerSet) Kind() string { return "payment.guest" }
 // Version implements [Fact].
 func (GuestPayerSet) Version() uint { return 1 }
 
+// OwnerOrg returns the organisation whose leads may write this statement.
 func (f *GuestPayerSet) OwnerOrg() string { return f.Org }
 
+// Valid accepts only the guest or the trust as the payer.
 func (f *GuestPayerSet) Valid(Date) bool {
 	return f.Org != "" && !f.Arrival.IsZero() && (f.Payer == PayerGuest || f.Payer == PayerTrust)
 }
@@ -147,8 +154,10 @@ func (RentExported) Kind() string { return "payment.exported" }
 // Version implements [Fact].
 func (RentExported) Version() uint { return 1 }
 
+// OwnerOrg returns the organisation whose leads may write this statement.
 func (f *RentExported) OwnerOrg() string { return f.Org }
 
+// Valid requires each row to stay within one month, and limits amounts so that no sum overflows.
 func (f *RentExported) Valid(Date) bool {
 	const most = 1 << 40 // pence, so that no sum overflows
 	for _, r := range f.Rows {
@@ -177,8 +186,10 @@ func (RentPaid) Kind() string { return "payment.paid" }
 // Version implements [Fact].
 func (RentPaid) Version() uint { return 1 }
 
+// OwnerOrg returns the organisation whose leads may write this statement.
 func (f *RentPaid) OwnerOrg() string { return f.Org }
 
+// Valid requires the organisation and the list. The date may be zero.
 func (f *RentPaid) Valid(Date) bool {
 	return f.Org != "" && !f.List.IsZero() && f.List.Seq <= maxSeq && (f.On.IsZero() || f.On.Valid())
 }
@@ -200,8 +211,10 @@ func (PayeePaid) Kind() string { return "payment.payee" }
 // Version implements [Fact].
 func (PayeePaid) Version() uint { return 1 }
 
+// OwnerOrg returns the organisation whose leads may write this statement.
 func (f *PayeePaid) OwnerOrg() string { return f.Org }
 
+// Valid requires at least one row, and refuses rows that are both paid and asked for again.
 func (f *PayeePaid) Valid(Date) bool {
 	return f.Org != "" && !f.List.IsZero() && f.List.Seq <= maxSeq && len(f.Rows) > 0 && (f.On.IsZero() || f.On.Valid() && !f.Again)
 }

@@ -27,8 +27,10 @@ func (AssessmentGiven) Kind() string { return "assessment.given" }
 // Version implements [Fact].
 func (AssessmentGiven) Version() uint { return 1 }
 
+// OwnerOrg returns the organisation whose leads may write this statement.
 func (f *AssessmentGiven) OwnerOrg() string { return f.Org }
 
+// Valid checks the form of the item's key, but not that the item exists.
 func (f *AssessmentGiven) Valid(Date) bool {
 	return f.Org != "" && validKey(f.Item) && f.Rating <= RatingGreen
 }
@@ -64,8 +66,10 @@ func (FiguresGiven) Kind() string { return "figures.given" }
 // Version implements [Fact].
 func (FiguresGiven) Version() uint { return 1 }
 
+// OwnerOrg returns the organisation whose leads may write this statement.
 func (f *FiguresGiven) OwnerOrg() string { return f.Org }
 
+// Valid refuses a future year. Each count must be withheld, zero or a multiple of 5 from 10 upwards.
 func (f *FiguresGiven) Valid(written Date) bool {
 	published := func(n int) bool { return n == FigureWithheld || n == 0 || n >= 10 && n <= MaxFigure && n%5 == 0 }
 	return f.Org != "" && f.Year >= MinDate.Time().Year() && f.Year <= written.Time().Year() &&
@@ -108,8 +112,10 @@ func (PledgeMade) Kind() string { return "pledge.made" }
 // Version implements [Fact].
 func (PledgeMade) Version() uint { return 1 }
 
+// OwnerOrg returns the organisation whose action plan holds the pledge.
 func (f *PledgeMade) OwnerOrg() string { return f.Org }
 
+// Valid requires an owner and a due date. The item is optional.
 func (f *PledgeMade) Valid(Date) bool {
 	return f.Org != "" && !f.Owner.IsZero() && f.Due.Valid() && (f.Item == "" || validKey(f.Item))
 }
@@ -129,8 +135,10 @@ func (PledgeMoved) Kind() string { return "pledge.moved" }
 // Version implements [Fact].
 func (PledgeMoved) Version() uint { return 1 }
 
+// OwnerOrg returns the organisation whose action plan holds the pledge.
 func (f *PledgeMoved) OwnerOrg() string { return f.Org }
 
+// Valid requires only the organisation and the pledge. Any state or date must be valid.
 func (f *PledgeMoved) Valid(Date) bool {
 	return f.Org != "" && !f.Pledge.IsZero() && (f.Due.IsZero() || f.Due.Valid()) &&
 		slices.Contains([]PledgeState{"", PledgeOpen, PledgeDone, PledgeDropped}, f.State)

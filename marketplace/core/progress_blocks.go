@@ -11,12 +11,15 @@ func (BlocksFixed) Kind() string { return "blocks.fixed" }
 // Version implements [Fact].
 func (BlocksFixed) Version() uint { return 1 }
 
+// OwnerOrg is empty, because the statement belongs to the whole system.
 func (f *BlocksFixed) OwnerOrg() string { return "" }
 
+// Allows accepts any lead or coordinator.
 func (f *BlocksFixed) Allows(_ *System, author Actor, _ Date) bool {
 	return author.Roles.Has(RoleLead | RoleCoordinator)
 }
 
+// Valid requires one or more first days of quarters, in order, and none after the day of writing.
 func (f *BlocksFixed) Valid(written Date) bool {
 	last := MinDate
 	for _, end := range f.Ends {

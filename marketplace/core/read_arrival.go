@@ -22,6 +22,7 @@ func (f *ArrivalFacts) Alias() string {
 	return alias
 }
 
+// These staff groups are treated specially: see [PlainGroup].
 const (
 	GroupRefugee = "refugee"
 	GroupOther   = "other"

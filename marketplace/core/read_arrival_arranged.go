@@ -38,6 +38,7 @@ func (a *Arrival) TaxiDay() (day Date) {
 	return day
 }
 
+// DaysToArrange returns the nights wanted for a bed, and the day of landing for anything else.
 func (a *Arrival) DaysToArrange(kind GapKind) Range {
 	if kind == GapBed {
 		return a.Facts.Wanted()

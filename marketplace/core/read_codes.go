@@ -172,24 +172,24 @@ func (k OfferKind) IsFollowedUp() bool {
 func (v OfferState) IsOffered() bool { return v != OfferPaused && v != OfferClosed }
 
 // Sleeps returns the default number of guests for a bed.
-func (b Bed) Sleeps() int {
-	if b == BedDouble || b == BedTwin {
+func (v Bed) Sleeps() int {
+	if v == BedDouble || v == BedTwin {
 		return 2
 	}
 	return 1
 }
 
 // IsHosts reports whether a reason means that the host can take no guest at all.
-func (r Reason) IsHosts() bool { return r.Plain() == ReasonHostUnavailable }
+func (v Reason) IsHosts() bool { return v.Plain() == ReasonHostUnavailable }
 
 // IncludedNames are in the order of the bits of Included.
 var IncludedNames = []string{"bills", "council tax", "internet", "linen", "cleaning", "breakfast", "meals", "laundry"}
 
 // Names lists what a rent includes.
-func (in Included) Names() []string {
+func (i Included) Names() []string {
 	var names []string
-	for i, name := range IncludedNames {
-		if in&(1<<i) != 0 {
+	for bit, name := range IncludedNames {
+		if i&(1<<bit) != 0 {
 			names = append(names, name)
 		}
 	}

@@ -88,6 +88,7 @@ func SplitRanges(joined []Range) []Range {
 	return split
 }
 
+// OverlapsAny reports whether r shares a night with one of the ranges.
 func OverlapsAny(ranges []Range, r Range) bool {
 	return slices.ContainsFunc(ranges, r.Overlaps)
 }
@@ -153,6 +154,7 @@ type Span struct{ From, Until Instant }
 // Has reports whether the instant lies in the span.
 func (s Span) Has(at Instant) bool { return s.From <= at && at < s.Until }
 
+// Clip returns the time in both spans. If there is none, Until is not after From.
 func (s Span) Clip(o Span) Span { return Span{max(s.From, o.From), min(s.Until, o.Until)} }
 
 // Overlaps reports whether two spans share a moment.

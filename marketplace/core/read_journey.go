@@ -128,6 +128,7 @@ func (l *JourneyLog) Uncopied(to CopyReader, ends Date) []Origin {
 	})
 }
 
+// Copied reports whether the reader has a copy of the entry that covers at least these changes and this end date.
 func (l *JourneyLog) Copied(of Ref, to CopyReader, changes int, ends Date) bool {
 	return slices.ContainsFunc(l.Copies, func(c Authored[JourneyCopied]) bool {
 		return c.Fact.Of == of && c.Fact.For == to && c.Fact.Changes >= changes && c.ends >= ends

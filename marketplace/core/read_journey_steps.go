@@ -118,6 +118,7 @@ func (f *StepTicked) UnansweredAt() (Instant, bool) {
 	return InstantOf(at), err == nil
 }
 
+// IsCheckIn reports whether a step's key begins with "checkin_".
 func IsCheckIn(key string) bool { return strings.HasPrefix(key, "checkin_") }
 
 // Unanswered returns the calls since the last contact, oldest first. ticks is from [JourneyLog.ReadTicks].

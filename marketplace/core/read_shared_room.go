@@ -20,6 +20,7 @@ func (b *Booking) StaffGroup() string {
 	return cmp.Or(b.Facts.Groups...)
 }
 
+// NeverStayed reports whether the guest was taken off the booking without a leaving date.
 func (b *Booking) NeverStayed(arrival ID) bool {
 	left := b.Left(arrival)
 	return left != nil && left.On.IsZero()
@@ -35,6 +36,7 @@ func (b *Booking) IsJoinedBy(request *BookingFacts) bool {
 		!slices.ContainsFunc(guests, func(id ID) bool { return !slices.Contains(request.People, id) })
 }
 
+// CanBeJoinedBy is [Booking.IsJoinedBy] for a confirmed or current stay that ends on the same day as the request.
 func (b *Booking) CanBeJoinedBy(request *BookingFacts) bool {
 	return b.State.In(StateConfirmed, StateArrived) && b.Dates.To == request.Dates.To && b.IsJoinedBy(request)
 }

@@ -39,6 +39,7 @@ func (b *Booking) OldestCheck() Date {
 	return oldest
 }
 
+// CheckOf returns the last check recorded for an adult, counted from 1. If there is none, only Adult is set.
 func (b *Booking) CheckOf(adult int) RentCheck {
 	for _, c := range slices.Backward(b.Checks) {
 		if c.Adult == adult {

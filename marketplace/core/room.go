@@ -263,6 +263,7 @@ const (
 	maxChanges    = 200
 )
 
+// Valid checks codes and limits, and requires a rental area. A MaxNights of zero sets no maximum.
 func (f *RoomFacts) Valid() bool {
 	switch {
 	case !ValidOrgCode(f.HostOrg), len(f.Outcode) > MaxOutcode, f.Area == "", len(f.Area) > MaxAreaName:
@@ -301,6 +302,7 @@ func (f *BookingFacts) valid() bool {
 // FieldHousehold is a text of a listing: its pets, who lives there and when the room is free, a line each.
 const FieldHousehold Field = 226
 
+// RoomShape lists the sealed fields and plain facts that are merged when a room is edited.
 var RoomShape = RecordShape{
 	fields: []Field{FieldTitle, FieldDescription, FieldHouseRules, FieldHousehold},
 	added:  []Field{FieldHousehold},
@@ -320,6 +322,7 @@ func (f *RoomFacts) takeRules(next *RoomFacts) bool {
 	return f.Valid()
 }
 
+// Valid checks the stated width, height and size, not the photo itself.
 func (f *RoomPhotoAdded) Valid() bool {
 	return !f.Photo.IsZero() && f.Width >= 1 && f.Width <= MaxPhotoSide && f.Height >= 1 && f.Height <= MaxPhotoSide &&
 		f.Size >= 1 && f.Size <= MaxPhotoBytes

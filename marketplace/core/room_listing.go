@@ -320,6 +320,7 @@ func (r *Room) PhotoIndex(id BlobID) int {
 	return slices.IndexFunc(r.Photos, func(p Photo) bool { return p.Blob == id })
 }
 
+// Clone returns a copy with its own list of the household's languages.
 func (f *RoomFacts) Clone() RoomFacts {
 	c := *f
 	c.Household.Languages = slices.Clone(f.Household.Languages)

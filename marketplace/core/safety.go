@@ -37,8 +37,10 @@ func (LeadsNoted) Kind() string { return "leads.noted" }
 // Version implements [Fact].
 func (LeadsNoted) Version() uint { return 1 }
 
+// OwnerOrg is empty for a stop, which is for all leads.
 func (f *LeadsNoted) OwnerOrg() string { return f.Org }
 
+// Valid requires an organisation for every topic but a stop, which must have none. Answers cannot begin a thread.
 func (f *LeadsNoted) Valid(Date) bool {
 	begins := f.Thread.IsZero()
 	return f.Topic >= NoteStop && f.Topic <= NoteAnswers && (f.Topic == NoteStop) == (f.Org == "") &&
@@ -87,12 +89,15 @@ func (MemberChecked) Kind() string { return "member.checked" }
 // Version implements [Fact].
 func (MemberChecked) Version() uint { return 1 }
 
+// OwnerOrg returns the organisation for which the author must act.
 func (f *MemberChecked) OwnerOrg() string { return f.Org }
 
+// Valid requires the person and the organisation, and limits the homes. It does not check the dates.
 func (f *MemberChecked) Valid(Date) bool {
 	return !f.Person.IsZero() && f.Org != "" && len(f.Homes) <= maxCheckedHomes
 }
 
+// Allows accepts anyone who acts for the organisation, except the person who was checked.
 func (f *MemberChecked) Allows(sys *System, a Actor, on Date) bool {
 	return a.Person != f.Person && sys.ActsFor(a, f.Org, on)
 }
@@ -112,8 +117,10 @@ func (ChecksSet) Kind() string { return "checks.set" }
 // Version implements [Fact].
 func (ChecksSet) Version() uint { return 1 }
 
+// OwnerOrg is empty, because the statement belongs to the whole system.
 func (*ChecksSet) OwnerOrg() string { return "" }
 
+// Valid requires at least one check each for hosts, volunteers and drivers.
 func (f *ChecksSet) Valid(Date) bool { return f.Host != 0 && f.Volunteer != 0 && f.Driver != 0 }
 
 // DeviceUpdated shows that a lead's or coordinator's device has heard of that role. Each writes it once, as a duty.
@@ -125,10 +132,13 @@ func (DeviceUpdated) Kind() string { return "device.updated" }
 // Version implements [Fact].
 func (DeviceUpdated) Version() uint { return 1 }
 
+// OwnerOrg is empty, because the statement belongs to the whole system.
 func (*DeviceUpdated) OwnerOrg() string { return "" }
 
+// Valid is always true, because there are no fields.
 func (*DeviceUpdated) Valid(Date) bool { return true }
 
+// Allows accepts any author, whatever their role.
 func (*DeviceUpdated) Allows(*System, Actor, Date) bool { return true }
 
 // DeviceReads says which release its author's device has reached: 6 for 0.6.0. Releases up to 0.12.0 wrote it.
@@ -142,8 +152,11 @@ func (DeviceReads) Kind() string { return "device.reads" }
 // Version implements [Fact].
 func (DeviceReads) Version() uint { return 1 }
 
+// OwnerOrg is empty, because the statement belongs to the whole system.
 func (*DeviceReads) OwnerOrg() string { return "" }
 
+// Valid refuses only level zero.
 func (f *DeviceReads) Valid(Date) bool { return f.Level > 0 }
 
+// Allows accepts any author, because it describes only their own device.
 func (*DeviceReads) Allows(*System, Actor, Date) bool { return true }

@@ -72,6 +72,7 @@ func (f *roomFold) guestLeft(e *Entry, b *Booking, a Actor, fact *GuestLeft) str
 	return ""
 }
 
+// HasBegun is true from the first booked day, or as soon as an arrival is recorded.
 func (b *Booking) HasBegun(today Date) bool { return today >= b.Dates.From || !b.ArrivedOn.IsZero() }
 
 // RoomFit is the part of a listing that a guest's needs are compared with.

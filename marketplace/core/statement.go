@@ -66,15 +66,20 @@ func (WordsSet) Kind() string { return "words.set" }
 // Version implements [Fact].
 func (WordsSet) Version() uint { return 1 }
 
+// OwnerOrg is empty for the whole system's text.
 func (f *WordsSet) OwnerOrg() string { return f.Org }
-func (f *WordsSet) Valid(Date) bool  { return validKey(f.Topic) && validKey(f.Language) }
+
+// Valid requires short codes for the topic and the language.
+func (f *WordsSet) Valid(Date) bool { return validKey(f.Topic) && validKey(f.Language) }
 
 const (
 	// FloorSlack is how many days later a step of the floor may be due.
 	FloorSlack = 7
 
+	// MaxTemplateSteps includes steps that are turned off.
 	MaxTemplateSteps = 150
-	MaxTitlesBytes   = 16000
+	// MaxTitlesBytes limits the titles of all the steps together.
+	MaxTitlesBytes = 16000
 )
 
 // JourneySet holds the steps in which an organisation differs from the system, or the system from [arrivals.BuiltinTemplate]. It
@@ -105,6 +110,7 @@ func (JourneySet) Kind() string { return "journey.set" }
 // Version implements [Fact].
 func (JourneySet) Version() uint { return 1 }
 
+// OwnerOrg is empty for the whole system's steps.
 func (f *JourneySet) OwnerOrg() string { return f.Org }
 
 // Valid leaves the steps to the reader: the floor and the allowed words may differ between versions.
@@ -123,8 +129,11 @@ func (StepsChosen) Kind() string { return "journey.chosen" }
 // Version implements [Fact].
 func (StepsChosen) Version() uint { return 1 }
 
+// OwnerOrg is empty, because the statement belongs to the whole system.
 func (f *StepsChosen) OwnerOrg() string { return "" }
-func (f *StepsChosen) Valid(Date) bool  { return true }
+
+// Valid is always true, because either list may be chosen.
+func (f *StepsChosen) Valid(Date) bool { return true }
 
 // HostAwaited is a statement that a lead has saved a room or offer for someone who is waiting to be added as a member.
 type HostAwaited struct {
@@ -142,7 +151,10 @@ func (HostAwaited) Kind() string { return "host.awaited" }
 // Version implements [Fact].
 func (HostAwaited) Version() uint { return 1 }
 
+// OwnerOrg returns the organisation whose leads may write this statement.
 func (f *HostAwaited) OwnerOrg() string { return f.Org }
+
+// Valid requires a guest, or else either a room or an offer of the same organisation, but not both.
 func (f *HostAwaited) Valid(Date) bool {
 	return f.Org != "" && (!f.Guest.IsZero() || f.Room.IsZero() == (f.Offer.Org == f.Org))
 }
@@ -183,12 +195,15 @@ func (NoticeGiven) Kind() string { return "notice.given" }
 // Version implements [Fact].
 func (NoticeGiven) Version() uint { return 1 }
 
+// OwnerOrg is empty, because the statement belongs to the whole system.
 func (f *NoticeGiven) OwnerOrg() string { return "" }
 
+// Valid requires a known outcome, and a key with a kind and a subject.
 func (f *NoticeGiven) Valid(Date) bool {
 	return validKey(string(f.Key.Kind)) && !f.Key.About.IsZero() && f.Outcome >= NoticeMailed && f.Outcome <= NoticePhoned
 }
 
+// Allows requires a lead or coordinator for a phone call, and accepts any author otherwise.
 func (f *NoticeGiven) Allows(_ *System, a Actor, _ Date) bool {
 	return f.Outcome != NoticePhoned || a.Roles.Has(RoleLead|RoleCoordinator)
 }
@@ -205,12 +220,15 @@ func (NoticeUnanswered) Kind() string { return "notice.unanswered" }
 // Version implements [Fact].
 func (NoticeUnanswered) Version() uint { return 1 }
 
+// OwnerOrg is empty, because the statement belongs to the whole system.
 func (f *NoticeUnanswered) OwnerOrg() string { return "" }
 
+// Valid requires a key with a kind and a subject, even to undo a statement.
 func (f *NoticeUnanswered) Valid(Date) bool {
 	return validKey(string(f.Key.Kind)) && !f.Key.About.IsZero()
 }
 
+// Allows accepts any lead or coordinator.
 func (f *NoticeUnanswered) Allows(_ *System, a Actor, _ Date) bool {
 	return a.Roles.Has(RoleLead | RoleCoordinator)
 }
@@ -230,11 +248,15 @@ func (AddressCopied) Kind() string { return "node.address" }
 // Version implements [Fact].
 func (AddressCopied) Version() uint { return 1 }
 
+// OwnerOrg returns the member's organisation.
 func (f *AddressCopied) OwnerOrg() string { return f.Org }
+
+// Valid requires the organisation and the person. It does not check Node.
 func (f *AddressCopied) Valid(Date) bool {
 	return f.Org != "" && !f.Person.IsZero() && f.Of.Seq <= maxSeq
 }
 
+// Allows accepts the member and anyone who acts for the organisation.
 func (f *AddressCopied) Allows(sys *System, a Actor, on Date) bool {
 	return a.Person == f.Person || sys.ActsFor(a, f.Org, on)
 }
@@ -255,8 +277,10 @@ func (SiteRecorded) Kind() string { return "site.recorded" }
 // Version implements [Fact].
 func (SiteRecorded) Version() uint { return 1 }
 
+// OwnerOrg is empty, because the statement belongs to the whole system.
 func (*SiteRecorded) OwnerOrg() string { return "" }
 
+// Valid requires a code, an employer and a postcode, but does not look them up.
 func (f *SiteRecorded) Valid(Date) bool {
 	return boundedCode(f.Code, MaxShortCode) && ValidOrgCode(f.Employer) && boundedCode(f.Postcode, len("SW1A 1AA"))
 }
@@ -273,8 +297,10 @@ func (OutcodeSet) Kind() string { return "outcode.set" }
 // Version implements [Fact].
 func (OutcodeSet) Version() uint { return 1 }
 
+// OwnerOrg is empty, because the statement belongs to the whole system.
 func (*OutcodeSet) OwnerOrg() string { return "" }
 
+// Valid requires an outcode. The area may be empty.
 func (f *OutcodeSet) Valid(Date) bool {
 	return boundedCode(f.Outcode, MaxOutcode) && len(f.Area) <= MaxAreaName
 }
@@ -292,8 +318,10 @@ func (AreaConfirmed) Kind() string { return "area.confirmed" }
 // Version implements [Fact].
 func (AreaConfirmed) Version() uint { return 1 }
 
+// OwnerOrg is empty, because the statement belongs to the whole system.
 func (*AreaConfirmed) OwnerOrg() string { return "" }
 
+// Valid requires every field.
 func (f *AreaConfirmed) Valid(Date) bool {
 	return !f.Room.IsZero() && boundedCode(f.Outcode, MaxOutcode) && boundedCode(f.Area, MaxAreaName)
 }
@@ -327,8 +355,10 @@ func (MemberContact) Kind() string { return "member.contact" }
 // Version implements [Fact].
 func (MemberContact) Version() uint { return 1 }
 
+// OwnerOrg returns the organisation whose leads may write this, as the member also may.
 func (f *MemberContact) OwnerOrg() string { return f.Org }
 
+// Valid requires the person and the organisation, even if nothing is changed.
 func (f *MemberContact) Valid(Date) bool {
 	return !f.Person.IsZero() && f.Org != "" && max(f.Email, f.Phone, f.Mail, f.LeadsAnswer) <= SwitchOff
 }
@@ -349,12 +379,15 @@ func (GuardianNamed) Kind() string { return "guardian.named" }
 // Version implements [Fact].
 func (GuardianNamed) Version() uint { return 1 }
 
+// OwnerOrg returns the organisation that the guardian serves.
 func (f *GuardianNamed) OwnerOrg() string { return f.Org }
 
+// Valid requires a key if the guardian reads new concerns.
 func (f *GuardianNamed) Valid(Date) bool {
 	return f.Org != "" && !f.Person.IsZero() && (!f.Reads || f.Key != [32]byte{})
 }
 
+// Allows accepts a guardian who names themselves for their organisation, or a registrar who names another without a key.
 func (f *GuardianNamed) Allows(sys *System, a Actor, on Date) bool {
 	if a.Person == f.Person {
 		return a.Roles.Has(RoleGuardian) && sys.StatesFor(f.Org, a.Org, on)
@@ -378,6 +411,7 @@ func (DirectorySet) Kind() string { return "directory.set" }
 // Version implements [Fact].
 func (DirectorySet) Version() uint { return 1 }
 
+// OwnerOrg is empty for the whole system's directory.
 func (f *DirectorySet) OwnerOrg() string { return f.Org }
 
 // Valid accepts any category, so that a later version can add one.

@@ -37,6 +37,7 @@ func (b *Booking) assumeArrival(on Date) string {
 	return ""
 }
 
+// DueToCome reports whether the day is the booking's current or original first day, or that of an [ArrivalAssumed].
 func (b *Booking) DueToCome(on Date) bool {
 	return on == b.Dates.From || on == b.Facts.Dates.From || on == b.reports.assumed && !on.IsZero()
 }

@@ -124,6 +124,7 @@ func (f *roomFold) checkRightToRent(e *Entry, b *Booking, a Actor, fact *RightTo
 	return ""
 }
 
+// Maker returns "the host" or "the host’s agent", for use in a sentence.
 func (c RentCheck) Maker() string {
 	if c.Agent {
 		return "the host’s agent"

@@ -19,8 +19,10 @@ func (TermsCarried) Kind() string { return "payment.carried" }
 // Version implements [Fact].
 func (TermsCarried) Version() uint { return 1 }
 
+// OwnerOrg returns the organisation whose leads may write this statement.
 func (f *TermsCarried) OwnerOrg() string { return f.Org }
 
+// Valid requires the organisation, the guest, both bookings and valid terms.
 func (f *TermsCarried) Valid(Date) bool {
 	return f.Org != "" && !f.Booking.IsZero() && !f.Arrival.IsZero() && !f.First.IsZero() && f.Terms.Valid()
 }

@@ -17,6 +17,7 @@ const (
 	MaxProse = 4000 // a description, a note
 )
 
+// LowerFirst changes only the first byte, so the text must be empty or begin with an ASCII character.
 func LowerFirst(s string) string {
 	if s == "" {
 		return s

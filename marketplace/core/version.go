@@ -13,8 +13,11 @@ func (VersionSeen) Kind() string { return "version.seen" }
 // Version implements [Fact].
 func (VersionSeen) Version() uint { return 1 }
 
+// OwnerOrg is empty, because the statement belongs to the whole system.
 func (*VersionSeen) OwnerOrg() string { return "" }
 
+// Valid requires a device, but does not check that it is known.
 func (f *VersionSeen) Valid(Date) bool { return !f.Device.IsZero() }
 
+// Allows accepts any author, whatever their role.
 func (*VersionSeen) Allows(*System, Actor, Date) bool { return true }

@@ -16,6 +16,7 @@ func WaitingAgreement(v command.View, b *core.Booking) (*core.StayAgreed, error)
 	return ImportedAgreement(v, b)
 }
 
+// ImportedAgreement returns the agreement that the guest's organisation recorded for a booking, or nil.
 func ImportedAgreement(v command.View, b *core.Booking) (*core.StayAgreed, error) {
 	links, err := v.Index().Links(core.StayAgreed{}.Kind(), b.ID)
 	for _, e := range links {

@@ -35,7 +35,7 @@ type Ledger struct {
 	Supply        []nights.Row // the same nights, grouped only by supply
 }
 
-// Row is a row of the ledger as it may leave the machine.
+// NightsRow is a row of the ledger as it may leave the computer.
 type NightsRow struct {
 	nights.Row
 	Published Published

@@ -199,7 +199,7 @@ var erasedMembers = map[string]func(*storetest.Plan){
 		p.Equal(importRooms(p, "Ref,Address,Postcode,Rent,Supply\nR1,2 Test Row,GU2 7XX,95,home\nR2,3 Test Row,GU2 7XY,95,home\n").Accepted, 1)
 		o := intake.OffersBy(storetest.Must(assets.Builtin()), storetest.Must(p.Founder.Members(p.T.Context())))
 		o.Answers = importAnswers(p)
-		expect.Contains(p.T, fmt.Sprint(storetest.Must(intake.PlanOffers(p.T.Context(), p.Founder, readTable(p, offers), o)).LeftOut), "have been erased")
+		expect.Contains(p.T, fmt.Sprint(storetest.Must(intake.PlanOffers(p.T.Context(), p.Founder, readTable(offers), o)).LeftOut), "have been erased")
 		wantNobodyHas(p, "Ida Moss", "2 Test Row")
 		p.Equal(importSignUps(p, "Name,Mobile\nMoss Ida,\nIda Mosse,07700 900105\n").People.New, 1)
 	},

@@ -50,7 +50,7 @@ func (p *mailbox) saves(s *sqlite.Store, name string) core.ID {
 		"name: ", "name: "+name+" Nair", "email: ", "email: "+name+"@example.org", "Postcode: ", "Postcode: GU2 7XH", "rent: ", "rent: 90",
 	).Replace(signup.BlankRoom("", "RA2").Body)
 	before := p.liveRooms(s)
-	storetest.Must(storetest.Must(intake.PlanSignUps(p.T.Context(), s, readTable(&p.Plan, email), nil, importAnswers(&p.Plan))).Apply(p.T.Context(), s, nil))
+	storetest.Must(storetest.Must(intake.PlanSignUps(p.T.Context(), s, readTable(email), nil, importAnswers(&p.Plan))).Apply(p.T.Context(), s, nil))
 	return slices.DeleteFunc(p.liveRooms(s), func(id core.ID) bool { return slices.Contains(before, id) })[0]
 }
 

@@ -32,7 +32,7 @@ Guildford",GU2 7XX,90
 4,1/4/27 9:30,anonymous,,Benjamin Cole,BEN@example.org,07700 900103,Mentor;Airport pickup;,,,
 `
 
-func readTable(p *storetest.Plan, text string) *intake.Table {
+func readTable(text string) *intake.Table {
 	return storetest.Must(intake.ReadList("list.csv", []byte(text), "", nil))
 }
 
@@ -42,7 +42,7 @@ func importAnswers(p *storetest.Plan) intake.Answers {
 
 func importSignUps(p *storetest.Plan, text string) *intake.SignUps {
 	defer p.Share()
-	s := storetest.Must(intake.PlanSignUps(p.T.Context(), p.Founder, readTable(p, text), nil, importAnswers(p)))
+	s := storetest.Must(intake.PlanSignUps(p.T.Context(), p.Founder, readTable(text), nil, importAnswers(p)))
 	expect.NoError(p.T, s.RoomsProblem)
 	storetest.Must(s.Apply(p.T.Context(), p.Founder, nil))
 	return s
@@ -52,7 +52,7 @@ func importRooms(p *storetest.Plan, text string) intake.Result {
 	defer p.Share()
 	o := intake.RoomsBy(storetest.Must(assets.Builtin()))
 	o.Answers = importAnswers(p)
-	return storetest.Must(storetest.Must(intake.PlanRooms(p.T.Context(), p.Founder, readTable(p, text), o)).Apply(p.T.Context(), p.Founder, nil))
+	return storetest.Must(storetest.Must(intake.PlanRooms(p.T.Context(), p.Founder, readTable(text), o)).Apply(p.T.Context(), p.Founder, nil))
 }
 
 func managedRooms(p *storetest.Plan) (all []rooms.RoomDetail) {

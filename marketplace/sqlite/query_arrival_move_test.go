@@ -41,7 +41,7 @@ func (p *move) imports(by *sqlite.Store, ref, org, lands string) *intake.Plan {
 	o.Answers = importAnswers(p.Plan)
 	list := "ref,given_name,family_name,arrival_local,nights_wanted,profession,trust_ods\n" +
 		fmt.Sprintf("%s,Bisi,Elsewhere,%s %s,30,Nurse,%s\n", ref, p.Dates.From, lands, org)
-	plan := storetest.Must(intake.PlanArrivals(p.T.Context(), by, readTable(p.Plan, list), o))
+	plan := storetest.Must(intake.PlanArrivals(p.T.Context(), by, readTable(list), o))
 	storetest.Must(plan.Apply(p.T.Context(), by, nil))
 	return plan
 }

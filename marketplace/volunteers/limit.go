@@ -164,7 +164,7 @@ func clashOf(v command.View, o *core.Offer, p *core.Pairing) (Clash, *Volunteer,
 
 // checkRoomFor returns why the volunteer cannot accept a request.
 func checkRoomFor(v command.View, o *core.Offer, p *core.Pairing) error {
-	filled, err := placeFilled(v, o, p)
+	filled, err := placeFilled(v, p)
 	if err != nil || filled {
 		return cmp.Or(err, error(core.Errorf(core.Refused, "A volunteer has already accepted this request. Thank you for offering to help.")))
 	}
@@ -182,7 +182,7 @@ func checkRoomFor(v command.View, o *core.Offer, p *core.Pairing) error {
 }
 
 // placeFilled reports whether a request was sent in turn, and another request of its call has been accepted.
-func placeFilled(v command.View, o *core.Offer, p *core.Pairing) (bool, error) {
+func placeFilled(v command.View, p *core.Pairing) (bool, error) {
 	a, err := v.Arrival(p.Facts.Arrival)
 	if err != nil {
 		return false, command.UnlessMissing(err)

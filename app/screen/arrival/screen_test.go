@@ -48,9 +48,9 @@ func newGuest(t *testing.T, edit ...func(*arrivals.RecordArrival)) guest {
 func withNeeds(c *arrivals.RecordArrival) { c.Facts.Needs = core.NeedStepFree | core.NeedParking }
 
 // do runs a command on the founder's computer.
-func (g guest) do(c command.Command) command.Receipt {
+func (g guest) do(c command.Command) {
 	g.T.Helper()
-	return g.Do(g.Founder, c)
+	g.Do(g.Founder, c)
 }
 
 func (g guest) pass(days int) { g.Now = g.Now.AddDate(0, 0, days) }

@@ -74,6 +74,7 @@ func (s overTLS) DueEmails(ctx context.Context, began core.Instant) ([]notice.Em
 	return s.DueEmailsOverTLS(ctx, began)
 }
 
+// MailCmd groups the commands that test email and choose which domains receive guests' details.
 type MailCmd struct {
 	Domains mailDomainsCmd `cmd:"" help:"Show or change the work email domains at which confirmed hosts and volunteers are sent their guest’s name and flight. Requests also include the lead’s note."`
 	Test    mailTestCmd    `cmd:"" help:"Send a test email. This command uses the same email options as settlectl node."`

@@ -12,6 +12,7 @@ import (
 	"settle.example/settle/marketplace/sqlite"
 )
 
+// EmployerCmd adds employers such as GP practices, care homes and trusts outside the care system.
 type EmployerCmd struct {
 	Add employerAddCmd `cmd:"" help:"Add a GP practice, care home, hospice or university, or a trust from outside your care system."`
 }
@@ -49,6 +50,7 @@ type workplaceOut struct {
 	Postcode string `json:"postcode"`
 }
 
+// WorkplacesCmd lists local workplaces, or searches all of England if words are given.
 type WorkplacesCmd struct {
 	Words []string `arg:"" optional:"" help:"Search for workplaces anywhere in England by name, town, postcode or employer. If you leave this out, Settle lists local workplaces."`
 }
@@ -66,6 +68,7 @@ func (c *WorkplacesCmd) Run(e *cli.Env) error {
 	})
 }
 
+// WorkplaceCmd groups the commands that add or correct a workplace.
 type WorkplaceCmd struct {
 	Add    workplaceAddCmd    `cmd:"" help:"Add a workplace."`
 	Change workplaceChangeCmd `cmd:"" help:"Correct the name, employer or postcode of a workplace."`

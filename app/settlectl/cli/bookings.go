@@ -31,6 +31,7 @@ type BookingOut struct {
 	Problem  string     `json:"problem,omitempty"`      // why the guest cannot count on it
 }
 
+// BookingOutOf gives the first night and length of the whole stay, but the leaving date of this booking.
 func BookingOutOf(r *bookings.BookingRow) BookingOut {
 	via := ""
 	if r.Agreed() {
@@ -44,12 +45,15 @@ func BookingOutOf(r *bookings.BookingRow) BookingOut {
 	}
 }
 
+// ShowBookings prints a table under [BookingHeadings].
 func ShowBookings(p *Paper, rows []bookings.BookingRow) {
 	Table(p, BookingHeadings, BookingCells(rows))
 }
 
+// BookingHeadings names the columns of [BookingCells], separated by "|".
 const BookingHeadings = "BOOKING|STATUS|FIRST NIGHT|LEAVES|GUEST|GUEST ORG|HOST ORG|WEEKLY RENT|ROOM"
 
+// BookingCells returns one row of text for each booking, in the order of [BookingHeadings].
 func BookingCells(rows []bookings.BookingRow) (cells [][]string) {
 	for _, r := range rows {
 		dates := bookings.ShownDates(r)

@@ -8,6 +8,7 @@ type ClearanceOut struct {
 	Unapproved string `json:"approval_warning,omitempty"`
 }
 
+// ClearanceOf keeps only whether placements are stopped and whether approval is missing.
 func ClearanceOf(c command.Clearance) ClearanceOut { return ClearanceOut{c.Stopped, c.Unapproved} }
 
 // StatusWithStop returns a status for a list, followed by any stop.

@@ -41,4 +41,5 @@ func (e *Env) IsAttended() bool {
 	return !e.JSON && ok && term.IsTerminal(int(screen.Fd())) && AtTerminal()
 }
 
+// AtTerminal reports whether standard input is a terminal, so that a question can be asked.
 func AtTerminal() bool { return term.IsTerminal(int(os.Stdin.Fd())) }

@@ -83,9 +83,11 @@ func safetyRecordsOf(v command.View) (r safetyRecords, err error) {
 	return r, err
 }
 
+// AfterStopping tells the user what they still need to do after stopping placements.
 const AfterStopping = "Settle will not tell the host or volunteer, and this does not cancel any bookings or matches. " +
 	"To see which of your guests are affected, run settlectl today. Do this before you book another room for them."
 
+// SayStopped confirms that placements are stopped, and warns of computers that may not apply the stop.
 func (e *Env) SayStopped(s *sqlite.Store, name string) {
 	e.Say("Placements with %s have been stopped. %s", OneLine(name), AfterStopping)
 	e.WarnOfLeaks(s)

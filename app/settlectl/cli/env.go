@@ -27,7 +27,7 @@ type Env struct {
 
 	warnedOfShared bool // see [Env.CheckPrivate]
 
-	meter *meter // the latest one, which a message replaces
+	meter *Meter // the latest one, which a message replaces
 }
 
 // Say prints a message to standard error.

@@ -79,6 +79,7 @@ func (e *Env) FailToParse(err error) int {
 	return exitUsage
 }
 
+// FullName returns a command as it is typed, starting with "settlectl" and without arguments.
 func FullName(command *kong.Node) string {
 	if command == nil {
 		return "settlectl"

@@ -15,6 +15,7 @@ type OnFlag struct {
 	On core.Date `year:"nearest" placeholder:"DATE" help:"The date this happened. Default: today."`
 }
 
+// Btoi returns 1 for true and 0 for false.
 func Btoi(b bool) int {
 	if b {
 		return 1
@@ -47,6 +48,7 @@ type HouseholdFlags struct {
 	Children uint8 `and:"household" placeholder:"N" help:"The number of children who live in the home, or 0."`
 }
 
+// SetIfGiven copies the flag to the value, unless the flag is nil.
 func SetIfGiven[T any](value, flag *T) {
 	if flag != nil {
 		*value = *flag

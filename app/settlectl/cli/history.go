@@ -8,6 +8,7 @@ type HistoryOut struct {
 	About string `json:"about,omitempty"`
 }
 
+// HistoryOf converts lines for JSON output, and never returns nil.
 func HistoryOf(lines []history.Line) []HistoryOut {
 	out := make([]HistoryOut, len(lines))
 	for i, l := range lines {
@@ -16,6 +17,7 @@ func HistoryOf(lines []history.Line) []HistoryOut {
 	return out
 }
 
+// ShowHistory prints the lines under a heading, or nothing if there are none.
 func ShowHistory(p *Paper, lines []history.Line) {
 	if len(lines) > 0 {
 		p.Printf("\nHistory\n")

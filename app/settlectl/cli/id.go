@@ -97,6 +97,7 @@ func withPrefix[T interface {
 	return found, nil
 }
 
+// Clip cuts text after 40 bytes and marks the cut with an ellipsis.
 func Clip(s string) string {
 	if len(s) > 40 {
 		return s[:40] + "…"
@@ -113,6 +114,7 @@ func IDs[T any](rows []T, err error, id func(T) core.ID) ([]core.ID, error) {
 	return all, err
 }
 
+// Room returns a room's full ID from its first characters.
 func (e *Env) Room(s *sqlite.Store, typed string) (core.ID, error) {
 	return Pick("a room", typed, func(offset int) ([]core.ID, error) {
 		rows, err := s.Rooms(e.Ctx, rooms.RoomFilter{Offset: offset, Limit: PageRows})
@@ -120,6 +122,7 @@ func (e *Env) Room(s *sqlite.Store, typed string) (core.ID, error) {
 	})
 }
 
+// Arrival returns an arrival's full ID from its first characters, even if the arrival is closed.
 func (e *Env) Arrival(s *sqlite.Store, typed string) (core.ID, error) {
 	return Pick("an arrival", typed, func(offset int) ([]core.ID, error) {
 		rows, err := s.Arrivals(e.Ctx, guests.ArrivalFilter{Closed: true, Offset: offset, Limit: PageRows})
@@ -127,6 +130,7 @@ func (e *Env) Arrival(s *sqlite.Store, typed string) (core.ID, error) {
 	})
 }
 
+// Booking returns a booking's full ID from its first characters.
 func (e *Env) Booking(s *sqlite.Store, typed string) (core.ID, error) {
 	return Pick("a booking", typed, func(offset int) ([]core.ID, error) {
 		rows, err := s.Bookings(e.Ctx, bookings.BookingFilter{Offset: offset, Limit: PageRows})
@@ -134,6 +138,7 @@ func (e *Env) Booking(s *sqlite.Store, typed string) (core.ID, error) {
 	})
 }
 
+// Offer returns an offer's full ID from its first characters.
 func (e *Env) Offer(s *sqlite.Store, typed string) (core.ID, error) {
 	return Pick("an offer", typed, func(offset int) ([]core.ID, error) {
 		rows, err := s.Offers(e.Ctx, volunteers.OfferFilter{Offset: offset, Limit: PageRows})
@@ -141,6 +146,7 @@ func (e *Env) Offer(s *sqlite.Store, typed string) (core.ID, error) {
 	})
 }
 
+// Pairing returns a match's full ID from its first characters.
 func (e *Env) Pairing(s *sqlite.Store, typed string) (core.ID, error) {
 	return Pick("a match", typed, func(offset int) ([]core.ID, error) {
 		if offset > 0 { // they come all at once
@@ -151,6 +157,7 @@ func (e *Env) Pairing(s *sqlite.Store, typed string) (core.ID, error) {
 	})
 }
 
+// Person returns a member's full ID from its first characters.
 func (e *Env) Person(s *sqlite.Store, typed string) (core.ID, error) {
 	return Pick("a person", typed, func(offset int) ([]core.ID, error) {
 		if offset > 0 { // they come all at once
@@ -192,6 +199,7 @@ func (e *Env) devices(s *sqlite.Store) ([]core.DeviceID, error) {
 	return all, err
 }
 
+// ResolveEach returns an ID for each typed text, and stops at the first error.
 func ResolveEach(s *sqlite.Store, typed []string, resolve resolver) (all []core.ID, _ error) {
 	for _, text := range typed {
 		id, err := resolve(s, text)

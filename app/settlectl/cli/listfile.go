@@ -36,6 +36,7 @@ func (f ListFlag) saveList(e *Env, kind savefile.Kind, headings string, rows [][
 	return e.ExportFile(file.Export(), f.Out, write)
 }
 
+// SaveMembers writes the list to a file, with contact details, if a file was named.
 func (f ListFlag) SaveMembers(e *Env, members []query.MemberRow) error {
 	if f.Out == "" {
 		return nil
@@ -52,6 +53,7 @@ func (f ListFlag) SaveMembers(e *Env, members []query.MemberRow) error {
 	return f.saveList(e, savefile.PeopleList, "NAME|ORGANISATION|EMAIL|PHONE|ROLES", rows)
 }
 
+// SaveBookings writes the list to a file, if a file was named.
 func (f ListFlag) SaveBookings(e *Env, listed []bookings.BookingRow) error {
 	if f.Out == "" {
 		return nil
@@ -114,4 +116,5 @@ func savedStatus(words string) report.Cell {
 	return report.Text(words)
 }
 
+// ArrivalHeadings names the columns that printed and saved lists share, separated by "|".
 const ArrivalHeadings = "ARRIVAL|NAME|ORGANISATION|GROUP|LANDS|AIRPORT|NIGHTS|BED|ROOM|TRAVEL"

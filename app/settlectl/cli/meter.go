@@ -13,8 +13,8 @@ import (
 	"settle.example/settle/marketplace/core"
 )
 
-// meter shows the progress of a long job on one line, which it rewrites.
-type meter struct {
+// Meter shows the progress of a long job on one line, which it rewrites.
+type Meter struct {
 	to    io.Writer
 	doing string
 	shown string
@@ -22,8 +22,8 @@ type meter struct {
 }
 
 // StartMeter only writes to a terminal, so scripts and logs get no extra lines.
-func (e *Env) StartMeter(doing string) *meter {
-	m := &meter{to: io.Discard, doing: doing}
+func (e *Env) StartMeter(doing string) *Meter {
+	m := &Meter{to: io.Discard, doing: doing}
 	if f, ok := e.Err.(*os.File); ok && term.IsTerminal(int(f.Fd())) {
 		m.to = f
 	}
@@ -32,10 +32,11 @@ func (e *Env) StartMeter(doing string) *meter {
 	return m
 }
 
-func (m *meter) Show(done float64) { m.write(fmt.Sprintf("%s: %.0f%%", m.doing, 100*done)) }
+// Show takes the fraction done, from 0 to 1, and prints it as a percentage.
+func (m *Meter) Show(done float64) { m.write(fmt.Sprintf("%s: %.0f%%", m.doing, 100*done)) }
 
 // Checked follows requests, which are checked one by one and then saved together.
-func (m *meter) Checked(done, all int) {
+func (m *Meter) Checked(done, all int) {
 	if done < all {
 		m.Show(float64(done) / float64(all))
 		return
@@ -44,7 +45,7 @@ func (m *meter) Checked(done, all int) {
 	m.write("Sending " + plural.Of(all, "request"))
 }
 
-func (m *meter) write(text string) {
+func (m *Meter) write(text string) {
 	if text != m.shown {
 		m.shown = text
 		m.width, _ = fmt.Fprintf(m.to, "\r%s. To stop, press Ctrl+C.", text)
@@ -52,7 +53,7 @@ func (m *meter) write(text string) {
 }
 
 // Erase uses spaces, because older Windows consoles print escape codes.
-func (m *meter) Erase() {
+func (m *Meter) Erase() {
 	if m != nil && m.width > 0 {
 		_, _ = fmt.Fprintf(m.to, "\r%*s\r", m.width+len("^C"), "")
 		m.width = 0

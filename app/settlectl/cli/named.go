@@ -63,6 +63,7 @@ func (e *Env) ResolveOrganisations(parsed *kong.Context) error {
 	return nil
 }
 
+// Organisation calls [OrganisationIn], and loads the reference data only if something was typed.
 func (e *Env) Organisation(typed string) (Organisation, error) {
 	if typed == "" {
 		return "", nil // without loading the reference data

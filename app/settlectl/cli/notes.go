@@ -9,6 +9,7 @@ import (
 	"settle.example/settle/marketplace/sqlite"
 )
 
+// ShowNote prints the short ID, title and text on one line, and the status and signature on the next.
 func ShowNote(p *Paper, n *diary.Note) {
 	p.Printf("%s  %s: %s\n", ShortID(n.ID), OneLine(n.Title()), OneLine(n.Text))
 	p.Printf("    %s\n", OneLine(strings.TrimSpace(n.Status()+" "+n.Signature())))

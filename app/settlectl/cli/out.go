@@ -142,7 +142,12 @@ func ReadPages[T any](limit, offset int, read func(limit, offset int) ([]T, erro
 }
 
 // Short names, because most commands use them.
-var If, OrNothing, Pounds, YesNo = report.StringIf, report.NumberOrBlank, report.PlainPounds, report.YesNo
+var (
+	If        = report.StringIf
+	OrNothing = report.NumberOrBlank
+	Pounds    = report.PlainPounds
+	YesNo     = report.YesNo
+)
 
 // PrintedRows returns a table's headings, rows and total as text.
 func PrintedRows(t *report.Table) [][]string {

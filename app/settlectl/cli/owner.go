@@ -12,6 +12,7 @@ import (
 	"settle.example/settle/marketplace/sqlite"
 )
 
+// WithDirectory runs do with the directory of the organisation that [OwnerFlag.WithOwner] chooses.
 func (f OwnerFlag) WithDirectory(e *Env, do func(*sqlite.Store, *directory.Directory) error) error {
 	return f.WithOwner(e, func(s *sqlite.Store, org string) error {
 		d, err := s.Directory(e.Ctx, org)

@@ -102,6 +102,7 @@ func onlyPersonCalled(e *Env, s *sqlite.Store, members []query.MemberRow, typed 
 		len(found), OneLine(Clip(typed)), strings.Join(choices, ", "))
 }
 
+// Colleague finds a colleague by their ID or its first characters.
 func (e *Env) Colleague(s *sqlite.Store, typed string) (*match.Colleague, error) {
 	all, err := match.Read(e.Ctx, s, match.Colleagues, "")
 	id, err := Pick("a colleague", typed, func(offset int) ([]core.ID, error) {

@@ -32,6 +32,7 @@ type TriesOut struct {
 	LastTried string `json:"last_tried_at,omitempty"`
 }
 
+// TriesOf converts the number of attempts and the time of the latest for JSON output.
 func TriesOf(t arrivals.Tries) TriesOut { return TriesOut{t.Count, InstantText(t.Last)} }
 
 // SayWhoToPhone follows a round of requests, which are saved whether or not this succeeds.

@@ -5,6 +5,7 @@ import (
 	"settle.example/settle/marketplace/core"
 )
 
+// MoveRecoveryLine is the command that messages suggest for moving the recovery file to a USB stick.
 const MoveRecoveryLine = "settlectl backup --move-recovery FOLDER"
 
 // LockRecovery locks a recovery file that would undo the passphrase or password store. It never changes a command's result.
@@ -19,6 +20,7 @@ func (e *Env) LockRecovery() {
 	e.SayRecoveryIsLocked(e.Store.Recovery())
 }
 
+// SayRecoveryIsLocked warns that a copy of the recovery file will not work, and explains how to move the file.
 func (e *Env) SayRecoveryIsLocked(r computer.RecoveryFile) {
 	e.Say("The recovery file is now locked in the data folder, and a copy of it will not work. %s "+
 		"To move it to a USB stick, run %s.", r.Risk(), MoveRecoveryLine)

@@ -50,6 +50,7 @@ func (e *Env) shareDemo(me command.Me) {
 	}
 }
 
+// WithReference is [Env.WithStore] with the reference data, which it loads first.
 func (e *Env) WithReference(f func(*sqlite.Store, command.Me, *assets.Reference) error) error {
 	ref, err := e.Reference()
 	if err != nil {
@@ -74,6 +75,7 @@ func (e *Env) OpenStore() error {
 	return e.openErr
 }
 
+// CloseStore does nothing if no store is open, so it is safe to call twice.
 func (e *Env) CloseStore() (err error) {
 	if e.Store != nil {
 		err, e.Store = e.Store.Close(), nil

@@ -17,23 +17,23 @@ import (
 // PassphraseFile is the environment variable that names a file whose first line is the passphrase of the data folder.
 const PassphraseFile = "SETTLE_PASSPHRASE_FILE"
 
-// savedPassphrase is the first line of a file.
-type savedPassphrase struct {
+// SavedPassphrase is the first line of a file.
+type SavedPassphrase struct {
 	Words string // whichever program saved them
 	bytes string // up to 0.12.0, keys were locked with these, including any byte-order mark
 }
 
 // ReadPassphrase returns an empty passphrase if no file is named.
-func ReadPassphrase(path string) (savedPassphrase, error) {
+func ReadPassphrase(path string) (SavedPassphrase, error) {
 	if path == "" {
-		return savedPassphrase{}, nil
+		return SavedPassphrase{}, nil
 	}
 	file, err := os.ReadFile(path)
 	if err != nil {
-		return savedPassphrase{}, core.Errorf(core.NotFound, "Settle cannot read the passphrase from %s. Check the file name.", path)
+		return SavedPassphrase{}, core.Errorf(core.NotFound, "Settle cannot read the passphrase from %s. Check the file name.", path)
 	}
 	// In Windows, "echo words > file" saves a space after the words.
-	return savedPassphrase{Words: strings.TrimSpace(firstLine(disk.DecodeText(file))), bytes: firstLine(string(file))}, nil
+	return SavedPassphrase{Words: strings.TrimSpace(firstLine(disk.DecodeText(file))), bytes: firstLine(string(file))}, nil
 }
 
 func firstLine(text string) string {
@@ -42,7 +42,7 @@ func firstLine(text string) string {
 }
 
 // Try opens something with the words or, if they are wrong, with the bytes.
-func (p savedPassphrase) Try(open func(passphrase string) error) error {
+func (p SavedPassphrase) Try(open func(passphrase string) error) error {
 	err := open(p.Words)
 	if errors.Is(err, identity.ErrPassphrase) && p.bytes != p.Words {
 		return open(p.bytes)
@@ -102,6 +102,7 @@ func (e *Env) ask(prompt string) (string, error) {
 	return string(b), nil
 }
 
+// AskNewPassphrase asks twice, and fails if the answers differ or there is no terminal.
 func (e *Env) AskNewPassphrase() (string, error) {
 	if !AtTerminal() {
 		return "", UsageError{Err: errors.New("this command cannot ask for a passphrase because it is not running in a " +

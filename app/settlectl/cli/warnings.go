@@ -15,17 +15,20 @@ type WarningsOut struct {
 	Warnings []string `json:"warnings,omitempty"`
 }
 
+// WarningsAbout returns the subject's safety warnings as sentences.
 func (e *Env) WarningsAbout(s safety.Source, subject caution.Subject) (WarningsOut, error) {
 	w, err := safety.Read(e.Ctx, s, caution.About, subject)
 	return WarningsOut{w.Sentences()}, err
 }
 
+// ShowWarnings prints each warning as its own paragraph.
 func (w WarningsOut) ShowWarnings(p *Paper) {
 	for _, sentence := range w.Warnings {
 		p.Printf("%s\n\n", OneLine(sentence))
 	}
 }
 
+// Warn prints each warning on one line to standard error, and skips empty ones.
 func (e *Env) Warn(warnings ...string) {
 	for _, warning := range warnings {
 		if warning != "" {

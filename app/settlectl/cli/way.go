@@ -35,6 +35,7 @@ type WayOut struct {
 	Line  string `json:"line,omitempty"`
 }
 
+// WaysOut pairs the label of each suggested action with its command line.
 func WaysOut(ways []command.Way) []WayOut {
 	var out []WayOut
 	for _, w := range ways {
@@ -374,6 +375,7 @@ func sideWord(s core.Side) string {
 
 func orWord(id core.ID, word string) string { return cmp.Or(ShortID(id), word) }
 
+// ArrangedWords contains the word that settlectl arranged accepts for each kind of gap.
 var ArrangedWords = map[core.GapKind]string{core.GapBed: "bed", core.GapPickup: "pickup", core.GapAstray: "dates"}
 
 func correctionLine(c bookings.CorrectBooking) string {

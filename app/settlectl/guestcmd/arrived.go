@@ -22,8 +22,10 @@ type plannedFlags struct {
 }
 
 type (
+	// ArrivedCmd records that people arrived and were met on their planned dates.
 	ArrivedCmd struct{ plannedFlags }
-	LeftCmd    struct{ plannedFlags }
+	// LeftCmd records that people left their rooms on their planned dates.
+	LeftCmd struct{ plannedFlags }
 )
 
 // Run records stays and pickups.

@@ -32,6 +32,7 @@ func (c *importArg) find(e *cli.Env, s *sqlite.Store) (*intake.Last, error) {
 	return nil, core.Errorf(core.Refused, "There is no import to undo on this computer.")
 }
 
+// ListCmd shows the imports that can be undone on this computer.
 type ListCmd struct{}
 
 // Run lists the imports, newest first.
@@ -52,6 +53,7 @@ func (c *ListCmd) Run(e *cli.Env) error {
 	})
 }
 
+// WithdrawCmd stops the searches for the people in one import, and withdraws their unanswered requests.
 type WithdrawCmd struct{ importArg }
 
 // Run stops the searches of one cohort.

@@ -11,6 +11,7 @@ import (
 	"settle.example/settle/marketplace/sqlite"
 )
 
+// AssessCmd shows an organisation's self-assessment, or records answers and evidence.
 type AssessCmd struct {
 	List     *string  `enum:"questions,checklist,doctors" help:"The part of the self-assessment to show: questions, checklist or doctors. Default: the part you are answering. If you are not recording an answer, the default is questions."`
 	Answer   []string `sep:"none" placeholder:"ITEM=VALUE" help:"Record an answer, such as welcome=amber. To remove an answer, enter none as the value."`

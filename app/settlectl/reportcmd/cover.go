@@ -7,6 +7,7 @@ import (
 	"settle.example/settle/marketplace/sqlite"
 )
 
+// CoverCmd compares the support that each organisation offers and has provided.
 type CoverCmd struct {
 	Months int `default:"12" help:"The number of past months to include. Only people who arrived in those months are counted. Default: 12."`
 	documentFlags

@@ -13,6 +13,7 @@ import (
 	"settle.example/settle/marketplace/sqlite"
 )
 
+// FiguresCmd groups the commands for yearly workforce figures and staff survey results.
 type FiguresCmd struct {
 	Show     figuresShowCmd     `cmd:"" default:"withargs" help:"Show the figures for every year."`
 	Set      figuresSetCmd      `cmd:"" help:"Enter the figures or staff survey results for one group."`

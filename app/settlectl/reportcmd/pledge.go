@@ -13,6 +13,7 @@ import (
 	"settle.example/settle/marketplace/sqlite"
 )
 
+// PledgeCmd groups the commands that show and change the action plan.
 type PledgeCmd struct {
 	List   pledgeListCmd   `cmd:"" default:"withargs" help:"Show the action plan and suggested pledges."`
 	Add    pledgeAddCmd    `cmd:"" help:"Add a pledge."`

@@ -12,6 +12,7 @@ import (
 	"settle.example/settle/marketplace/sqlite"
 )
 
+// BoardCmd creates a board paper on accommodation, savings and support.
 type BoardCmd struct {
 	Year   financialYear `xor:"months,to" placeholder:"YEAR" help:"Cover the NHS financial year that starts on 1 April of this year, up to the end of last month."`
 	Months int           `xor:"months" help:"The number of months to cover. Default: the latest whole quarters that have 8 guests between them, with rounded figures. With --to, the shortest period that shows figures."`

@@ -14,6 +14,7 @@ import (
 	"settle.example/settle/marketplace/sqlite"
 )
 
+// AreaCmd groups the commands that show, check and correct rental areas.
 type AreaCmd struct {
 	Show    areaShowCmd    `cmd:"" help:"Show the rental area and rent cap for a postcode."`
 	Set     areaSetCmd     `cmd:"" help:"Correct the rental area for the first part of a postcode."`

@@ -15,6 +15,7 @@ import (
 	"settle.example/settle/marketplace/sqlite"
 )
 
+// NoticesCmd shows which hosts and volunteers have been notified, and who needs a phone call.
 type NoticesCmd struct {
 	About string `arg:"" optional:"" name:"booking-or-pairing" help:"The ID of a booking or match. You can enter just the first 6 characters. Default: all open or recently updated bookings and matches."`
 	Phone bool   `xor:"drafts" help:"Only list the people you need to phone."`

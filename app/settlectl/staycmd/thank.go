@@ -8,6 +8,7 @@ import (
 	"settle.example/settle/marketplace/sqlite"
 )
 
+// ThankCmd drafts an email to a host or volunteer.
 type ThankCmd struct {
 	About string `arg:"" name:"booking-or-pairing" help:"The ID of a finished booking or match. You can enter just the first 6 characters. With --for, enter a member's name or ID."`
 	For   string `enum:",offer,approval,rent" default:"" placeholder:"offer|approval|rent" help:"Tell a member that you have their offer, that they are approved, or that their latest rent is paid."`

@@ -18,6 +18,7 @@ import (
 	"settle.example/settle/marketplace/volunteers/waiting"
 )
 
+// ToldCmd records a phone call to a host, volunteer or guest.
 type ToldCmd struct {
 	About    string `arg:"" name:"booking-or-pairing" help:"The ID of the booking or match. You can enter just the first 6 characters."`
 	NoAnswer bool   `xor:"who" help:"Record that nobody answered. They stay on the list of people to phone."`

@@ -12,7 +12,7 @@ import (
 
 // ownLines has an example of each line that a booking or match may no longer give. Add to it, and never reword it.
 //
-//go:embed patterns.txt
+//go:embed own_lines.txt
 var ownLines string
 
 const (

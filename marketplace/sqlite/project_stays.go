@@ -152,7 +152,7 @@ type unpacker struct {
 	words    map[string]string // interned strings
 	people   []core.ID         // shared by all rooms: stays keep slices of it
 	groups   []string
-	bookings []core.Booking
+	bookings []unpackedBooking
 	pointers []*core.Booking // to bookings
 }
 
@@ -164,10 +164,11 @@ func (u *unpacker) room(packed []byte, policies map[int64]core.Ref) (r core.Room
 	r.Facts.Supply = core.Supply(u.number())
 	r.Facts.HostOrg = u.text()
 	for len(u.rest) > 0 && !u.bad {
-		u.bookings = append(u.bookings, u.booking(policies))
+		u.bookings = append(u.bookings, unpackedBooking{})
+		u.booking(&u.bookings[len(u.bookings)-1], policies)
 	}
 	for i := range u.bookings {
-		u.pointers = append(u.pointers, &u.bookings[i])
+		u.pointers = append(u.pointers, &u.bookings[i].Booking)
 	}
 	r.Bookings = u.pointers
 	if u.bad {
@@ -184,7 +185,10 @@ func (u *unpacker) update(now core.Instant, dues map[core.ID][]core.Due) {
 	}
 }
 
-func (u *unpacker) booking(policies map[int64]core.Ref) (b core.Booking) {
+// unpackedBooking is the unpacker's own, and not a fold's. It is filled in place, because copying slows a report by a tenth.
+type unpackedBooking struct{ core.Booking }
+
+func (u *unpacker) booking(b *unpackedBooking, policies map[int64]core.Ref) {
 	b.ID = u.id()
 	b.Dates.From, b.Dates.To = u.date(), u.date()
 	b.Held.From, b.Held.To = u.date(), u.date()
@@ -214,7 +218,6 @@ func (u *unpacker) booking(policies map[int64]core.Ref) (b core.Booking) {
 	for n := u.number(); n > 0 && !u.bad; n-- {
 		b.Late = append(b.Late, core.LateNights{Range: core.Range{From: u.date(), To: u.date()}, On: u.date()})
 	}
-	return b
 }
 
 // notes reads a stay's notes, or returns nil if it has none.

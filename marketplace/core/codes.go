@@ -13,14 +13,15 @@ const (
 	RoleCoordinator
 	RoleRegistrar
 	RoleGuardian
+	RoleAlwaysOn // of a member who stands for an always-on computer
 )
 
-var roleNames = []string{"host", "volunteer", "lead", "coordinator", "registrar", "guardian"}
+var roleNames = []string{"host", "volunteer", "lead", "coordinator", "registrar", "guardian", "always-on"}
 
 // Has reports whether any of the roles in q is held.
 func (r Roles) Has(q Roles) bool { return r&q != 0 }
 
-// Names lists the roles by name: host, volunteer, lead, coordinator, registrar, guardian.
+// Names lists the roles by name: host, volunteer, lead, coordinator, registrar, guardian, always-on.
 func (r Roles) Names() []string { return BitNames(uint64(r), roleNames) }
 
 // String returns the names with commas between.

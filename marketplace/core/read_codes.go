@@ -5,6 +5,10 @@ import "strings"
 // MarshalText is String, for JSON.
 func (r Roles) MarshalText() ([]byte, error) { return []byte(r.String()), nil }
 
+// FullRoles are those whose computers need everyone's records. Guardians are among them so that nobody can drop one
+// concern unnoticed.
+const FullRoles = RoleLead | RoleCoordinator | RoleRegistrar | RoleGuardian | RoleAlwaysOn
+
 // ParseRoles reads names with commas between.
 func ParseRoles(s string) (Roles, error) {
 	bits, bad := ParseBits(s, roleNames)

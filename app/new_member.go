@@ -19,7 +19,7 @@ func (a *App) askContact(me command.Me) {
 	store, shell := a.store, a.shell
 	ui.Load(a.shellWork, new(ui.Latest), func(ctx context.Context) (bool, error) {
 		contact, err := store.Contact(ctx, me.Person)
-		if err != nil || !contact.EmailIn.IsZero() || !contact.PhoneIn.IsZero() {
+		if err != nil || me.AlwaysOn || !contact.EmailIn.IsZero() || !contact.PhoneIn.IsZero() {
 			return false, err
 		}
 		members, err := store.Members(ctx) // someone with another computer has been asked there

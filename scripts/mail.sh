@@ -94,7 +94,7 @@ await 'test email over TLS' 1 delivered 'with ESMTPS'
 echo 'A trust names its node, which is not a lead, and imports its form'
 act office found --system Trial --org RA2 --person 'Alex Example' --roles coordinator,registrar,lead --rehearsal --no-require-approval
 act office invite --org RA2 --person 'Bea Moss' --roles lead --out lead.txt
-act office invite --org RA2 --person 'IT department' --roles volunteer --out node.txt
+act office invite --org RA2 --person 'IT department' --roles always-on --out node.txt
 start_node office
 for who in lead node; do act "$who" join "$who.txt" --join 127.0.0.1:7946 --listen none --no-discover; done
 stop_node TERM

@@ -157,7 +157,7 @@ func (b *builder) found() {
 		if org == Org {
 			leadFolder, nodeFolder = Lead, Node
 		}
-		lead, node := b.addMember(b.founder, leadFolder, org, core.RoleLead), b.addMember(b.founder, nodeFolder, org, core.RoleHost)
+		lead, node := b.addMember(b.founder, leadFolder, org, core.RoleLead), b.addMember(b.founder, nodeFolder, org, core.RoleAlwaysOn)
 		b.leads, b.nodes = append(b.leads, lead), append(b.nodes, node)
 		b.founder.take(lead.written(), node.written())
 		naming = append(naming, members.NameNode{Device: node.Device()})

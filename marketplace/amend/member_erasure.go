@@ -44,7 +44,7 @@ func (c ErasePerson) Decide(v command.View) ([]core.Draft, error) {
 	}
 	b := command.NewBatchView(v)
 	if p := m.Person; p.Roles&members.ImportedRoles != 0 && actor.Roles.Has(core.RoleCoordinator) { // so that no list offers a nameless host
-		if err := b.Decide(members.ChangeRoles{Person: p.ID, Org: p.Org, Roles: p.Roles &^ members.ImportedRoles}); err != nil {
+		if err := b.Decide(members.ChangeRoles{Person: p.ID, Org: p.Org, Roles: p.Roles &^ (members.ImportedRoles | core.RoleAlwaysOn)}); err != nil {
 			return nil, err
 		}
 	}

@@ -10,6 +10,7 @@ type Me struct {
 	System    string
 	Rehearsal bool
 	Removed   bool // this computer knows that it has been removed, so it has no roles and shows no records
+	AlwaysOn  bool // the member is an always-on computer, and not a person
 	OneTrust  bool // every member, room and guest is at their own organisation, so pages need not say whose each is
 }
 

@@ -63,11 +63,12 @@ func (s *System) Announcement(device DeviceID) (Node, bool) {
 // AlwaysOnName is the member's name that is reserved for always-on computers. It is stored, so it must never change.
 const AlwaysOnName = "Always-on computer"
 
-// IsAlwaysOn reports whether a member stands for an always-on computer, and is not a person. It has the least role, and
-// either the reserved name or only named nodes. What a computer says about itself does not count.
+// IsAlwaysOn reports whether a member stands for an always-on computer, and is not a person. Either that is its only
+// role, or it was invited as a volunteer and has the reserved name or only named nodes. What a computer says about itself
+// does not count.
 func (s *System) IsAlwaysOn(member ID, name string) bool {
-	if p := s.Persons[member]; p == nil || p.Roles != RoleVolunteer {
-		return false
+	if p := s.Persons[member]; p == nil || p.Roles&^RoleAlwaysOn != RoleVolunteer {
+		return p != nil && p.Roles == RoleAlwaysOn
 	}
 	if strings.EqualFold(name, AlwaysOnName) {
 		return true

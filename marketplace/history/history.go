@@ -12,6 +12,7 @@ import (
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/diary"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/privacy/accesslog"
 	"settle.example/settle/marketplace/query"
@@ -88,7 +89,8 @@ func (r *reader) author(ref core.Ref) core.ID {
 
 func (r *reader) name(person core.ID) string {
 	name := ask(r, r.index.MemberName, person)
-	if r.view.System().IsAlwaysOn(person, name) {
+	isComputer, err := members.IsComputer(r.view, person, name)
+	if r.err = cmp.Or(r.err, err); isComputer {
 		return "Settle"
 	}
 	return cmp.Or(name, "Someone")

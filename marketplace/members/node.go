@@ -9,15 +9,73 @@ import (
 	"settle.example/settle/marketplace/core"
 )
 
-// NodeDuties returns the reply that a named node owes.
-func NodeDuties(v command.View, s *core.System) ([]core.Draft, error) {
-	if self := v.Actor().Device; !self.IsZero() && s.WasNamed(self) && !s.IsReadyNode(self) {
-		return []core.Draft{{Fact: &core.NodeReady{System: s.ID}}}, nil
+// IsComputer is [core.System.IsAlwaysOn], except for a volunteer who offers help. Their own PC may be the node.
+func IsComputer(v command.View, member core.ID, name string) (bool, error) {
+	if !v.System().IsAlwaysOn(member, name) {
+		return false, nil
 	}
-	return nil, nil
+	if strings.EqualFold(name, core.AlwaysOnName) {
+		return true, nil
+	}
+	offers, err := v.Index().OffersBy(member)
+	return len(offers) == 0, err
 }
 
-// NameNode makes a computer the node of its owner's organisation, in place of any other.
+// NodeDuties returns the reply that a named node owes, and the roles that a registrar owes.
+func NodeDuties(v command.View, s *core.System) (due []core.Draft, err error) {
+	if v.Actor().Roles.Has(core.RoleRegistrar) {
+		due, err = nodeRolesDue(v, s)
+	}
+	if self := v.Actor().Device; !self.IsZero() && s.WasNamed(self) && !s.IsReadyNode(self) {
+		due = append(due, core.Draft{Fact: &core.NodeReady{System: s.ID}})
+	}
+	return due, err
+}
+
+// nodeRolesDue gives the role to always-on computers that were set up without it. Each gets it once, so that it can be
+// removed. Members write their own announcements and later names, so neither counts.
+func nodeRolesDue(v command.View, s *core.System) (due []core.Draft, _ error) {
+	ownsNode := map[core.ID]bool{}
+	for _, i := range s.Invitations {
+		ownsNode[i.Person] = false
+	}
+	for _, n := range s.NamedNodes(core.DateOf(v.Now())) {
+		if n.Active {
+			ownsNode[s.Devices[n.Device].Person] = true
+		}
+	}
+	hadRole := func(t core.Term) bool { return t.Roles.Has(core.RoleAlwaysOn) }
+	for id, owed := range ownsNode {
+		p := s.Persons[id]
+		if p == nil || s.HasLeft(id, 0) || slices.ContainsFunc(p.Terms, hadRole) {
+			continue
+		}
+		if !owed && p.Roles == core.RoleVolunteer { // so that few names are read
+			added, err := v.Text(p.Names()[0])
+			if err != nil {
+				return nil, err
+			}
+			if owed, err = IsComputer(v, id, added[core.FieldName]); err != nil {
+				return nil, err
+			}
+		}
+		if owed {
+			due = append(due, giveNodeRole(s, p)...)
+		}
+	}
+	return due, nil
+}
+
+// giveNodeRole adds the role, unless the member has a full one. No right ends, so no computer has to acknowledge it.
+func giveNodeRole(s *core.System, p *core.Person) []core.Draft {
+	if p.Roles.Has(core.FullRoles) {
+		return nil
+	}
+	return []core.Draft{{Subject: s.ID, Fact: &core.MemberRoles{Person: p.ID, Org: p.Org, Roles: p.Roles | core.RoleAlwaysOn}}}
+}
+
+// NameNode makes a computer the node of its owner's organisation, in place of any other. The owner gets the role
+// that a node needs, and keeps it after Stop, because the computer keeps its calendars.
 type NameNode struct {
 	Device core.DeviceID
 	Stop   bool // the organisation has no named node any more
@@ -36,12 +94,15 @@ func (c NameNode) Decide(v command.View) ([]core.Draft, error) {
 			"Only a registrar can do this.")
 	case !member:
 		return nil, core.Errorf(core.NotFound, "That computer has not joined, or has been removed. Choose one from the list of members.")
-	case named != c.Stop:
-		return nil, nil
+	case c.Stop && named:
+		return []core.Draft{{Fact: &core.NodeNamed{System: sys.ID, Org: owner.Org}}}, nil
 	case c.Stop:
-		c.Device = core.DeviceID{}
+		return nil, nil
+	case named:
+		return giveNodeRole(sys, sys.Persons[owner.Person]), nil
 	}
-	return []core.Draft{{Fact: &core.NodeNamed{System: sys.ID, Org: owner.Org, Device: c.Device}}}, nil
+	naming := []core.Draft{{Fact: &core.NodeNamed{System: sys.ID, Org: owner.Org, Device: c.Device}}}
+	return append(naming, giveNodeRole(sys, sys.Persons[owner.Person])...), nil
 }
 
 // NodeToHandTo returns the named node if this device should hand it a calendar or offer. That happens once, so a record

@@ -16,7 +16,7 @@ type MemberRow struct {
 	This    bool
 
 	FormerNames []string                  // so that an old list still finds them
-	AlwaysOn    bool                      // it is not a person: see [core.System.IsAlwaysOn]
+	AlwaysOn    bool                      // it is not a person: see [members.IsComputer]
 	Duplicates  []members.DuplicateRecord // merged into this record, and not listed themselves
 }
 

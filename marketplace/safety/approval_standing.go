@@ -218,7 +218,7 @@ func (d *desk) approval(p *core.Person, rooms []command.RoomPlace, offers []comm
 		*as, a.Needed, a.Until = true, a.Needed|checks, min(a.Until, until)
 	}
 	isNew := len(rooms)+len(offers) == 0
-	isComputer := isNew && p.Roles == core.RoleVolunteer && d.sys.IsAlwaysOn(p.ID, d.personName(p.ID))
+	isComputer := isNew && p.Roles&^core.RoleAlwaysOn == core.RoleVolunteer && d.sys.IsAlwaysOn(p.ID, d.personName(p.ID))
 	if isNew && p.Roles.Has(core.RoleVolunteer) && !isComputer {
 		offers = []command.OfferedHelp{{Volunteer: p.ID}}
 	}

@@ -14,7 +14,7 @@ import (
 
 // CopyIsOptional reports whether someone with these roles could take part without a copy of the records.
 func CopyIsOptional(roles core.Roles) bool {
-	return roles&^(core.RoleHost|core.RoleVolunteer) == 0
+	return roles != core.RoleAlwaysOn && roles&^(core.RoleHost|core.RoleVolunteer|core.RoleAlwaysOn) == 0
 }
 
 // CopyNotice is what someone must read before they give a copy of the records. It is zero if there is no choice.
@@ -57,7 +57,10 @@ func CopyNoticeForNew(name string, roles core.Roles) CopyNotice {
 func CopyNoticeForMember(v command.View, person core.ID) (CopyNotice, error) {
 	p := v.System().Persons[person]
 	name, err := nameOrSomeone(v, person)
-	if err != nil || p == nil || person == v.Actor().Person || v.System().IsAlwaysOn(person, name) {
+	if err != nil || p == nil || person == v.Actor().Person {
+		return CopyNotice{}, err
+	}
+	if isComputer, err := members.IsComputer(v, person, name); isComputer || err != nil {
 		return CopyNotice{}, err
 	}
 	n := copyNoticeFor(name, p.Roles)

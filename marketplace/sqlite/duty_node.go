@@ -25,10 +25,13 @@ func (t *tx) wakeNodeDuties(ctx context.Context) error {
 	t.watchShares(ctx).everyone = true
 	orgs, elsewhere := t.orgsWithNode()
 	self := t.sys.Devices[t.meta.self]
-	if len(orgs) == 0 || self == nil || self.Revoked {
+	if self == nil || self.Revoked {
 		return nil
 	}
 	t.dutySources[dutyKey{recordTurn, t.sys.ID}] = systemDuties{t.sys}
+	if len(orgs) == 0 {
+		return nil
+	}
 	a := &asking{querier: t}
 	kept, err := a.ids(ctx, `SELECT id FROM (SELECT id, keeper, host_org AS org FROM room WHERE state <> {room: retired}
 			UNION ALL SELECT id, keeper, org FROM offer WHERE state <> {offer: closed})

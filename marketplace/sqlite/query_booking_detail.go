@@ -8,6 +8,7 @@ import (
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/guests"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/members/leaver"
 	"settle.example/settle/marketplace/nights"
 	"settle.example/settle/marketplace/privacy/visibility"
@@ -246,7 +247,11 @@ func (a *asking) partyNames(ctx context.Context, people []core.ID) ([]string, er
 func (a *asking) fillSteps(ctx context.Context, d *bookings.BookingDetail) error {
 	for _, step := range d.Fold.Trail {
 		who, err := a.person(ctx, step.By)
-		switch isComputer := a.sys.IsAlwaysOn(step.By, who); {
+		if err != nil {
+			return err
+		}
+		isComputer, err := members.IsComputer(trialView{ctx, a}, step.By, who)
+		switch {
 		case !step.DecidedBy.IsZero() && (isComputer || a.sys.WasNamed(step.Ref.Device)):
 			who, err = a.person(ctx, step.DecidedBy)
 		case isComputer:

@@ -28,6 +28,9 @@ func (s *Store) Me(ctx context.Context) (command.Me, error) {
 		if me.Name, err = a.person(ctx, a.me.Person); err != nil {
 			return err
 		}
+		if me.AlwaysOn, err = members.IsComputer(trialView{ctx, a}, a.me.Person, me.Name); err != nil {
+			return err
+		}
 		if me.OneTrust, err = a.hasOneTrust(ctx); err != nil {
 			return err
 		}
@@ -99,11 +102,15 @@ func (s *Store) Members(ctx context.Context) ([]query.MemberRow, error) {
 			if err != nil {
 				return err
 			}
+			isComputer, err := members.IsComputer(trialView{ctx, a}, id, name)
+			if err != nil {
+				return err
+			}
 			person := *p
 			person.Terms = slices.Clone(p.Terms)
 			rows = append(rows, query.MemberRow{
 				Person: person, Name: name, Devices: devices[id], This: id == a.me.Person, Duplicates: duplicates,
-				AlwaysOn: a.sys.IsAlwaysOn(id, name), FormerNames: former,
+				AlwaysOn: isComputer, FormerNames: former,
 			})
 		}
 		return nil
@@ -229,7 +236,7 @@ func (s *Store) KeptRooms(ctx context.Context, device core.DeviceID) ([]rooms.Ro
 		}
 		for i, r := range rows { // a registrar takes over every calendar, including those of rooms that they cannot open
 			if err := a.requireRoom(ctx, r.Room); core.CodeOf(err) == core.NotAllowed {
-				rows[i] = rooms.RoomRow{Room: r.Room, Title: "Unpublished room", CalendarHidden: true}
+				rows[i] = rooms.RoomRow{Room: r.Room, Title: "Room that you cannot view", CalendarHidden: true}
 			} else if err != nil {
 				return err
 			}

@@ -82,7 +82,7 @@ func (r *reader) firstSteps() (all []command.Task) {
 		"Check your room", "Your trust has already added your room. Check that the details are right.")
 	offer(!leads && has(core.RoleHost) && !done.OwnRooms && !done.RoomToClaim, StepListRoom,
 		"Offer your room", "Describe the room and set the rent, so that recruitment leads can find it.")
-	offer(!leads && has(core.RoleVolunteer) && !done.OwnOffers, StepOffer,
+	offer(!leads && has(core.RoleVolunteer) && !has(core.RoleAlwaysOn) && !done.OwnOffers, StepOffer,
 		"Offer to help a new colleague", "You could meet someone at the airport or be their buddy.")
 	return all
 }

@@ -20,6 +20,8 @@ func (s *screen) actions() []fyne.CanvasObject {
 	offer := xwidget.NewButton(xwidget.Quiet, "Offer a room or help", s.chooseOffer)
 	reminders := to("Reminders", ui.Reminders())
 	switch roles := s.desk.Me().Roles; {
+	case s.desk.Me().AlwaysOn:
+		return []fyne.CanvasObject{mainJob("View sharing", ui.To(ui.PageSharing))}
 	case roles.Has(core.RoleLead):
 		return []fyne.CanvasObject{reminders, to("Offer help", ui.To(ui.PageOffer)), to("Add a room", ui.AddRoom()), mainJob("Find a room", ui.To(ui.PageFind))}
 	case roles.Has(core.RoleGuardian): // the same whether or not there are any

@@ -20,6 +20,9 @@ import (
 
 // readSections shows a section's failure on the page, so that it hides no task.
 func (s *screen) readSections(ctx context.Context, me command.Me) (all []func(*cards.OwnPage)) {
+	if me.AlwaysOn {
+		return nil
+	}
 	for _, section := range s.sections {
 		add, err := section.Read(ctx, me)
 		if err != nil {
@@ -89,6 +92,8 @@ func (s *screen) noRequests(hasOffered bool) fyne.CanvasObject {
 	switch {
 	case s.desk.Me().Roles.Has(core.RoleGuardian | core.RoleRegistrar):
 		return s.noTasks()
+	case s.desk.Me().AlwaysOn:
+		return parts.Card(parts.Head("This is an always-on computer", "Keep Settle running, so that colleagues can share their changes."))
 	case hasOffered:
 		return parts.Card(parts.Head("You have no tasks today", "New requests will appear here."))
 	}

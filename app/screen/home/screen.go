@@ -191,7 +191,7 @@ func greeting(now time.Time, name string) string {
 	case h >= 12 && h < 18:
 		hello = "Good afternoon"
 	}
-	if name == "" {
+	if name == "" || name == core.AlwaysOnName {
 		return hello
 	}
 	return hello + ", " + firstName(name)

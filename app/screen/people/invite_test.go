@@ -15,6 +15,7 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/query"
@@ -311,4 +312,19 @@ func TestSomeoneWithoutAComputerIsAddedWithTheirNumber(t *testing.T) {
 	contact, err := s.Founder.Contact(t.Context(), member(s, "Liza Cruz").Person.ID)
 	expect.NoError(t, err)
 	expect.Equal(t, contact.Phone, "07700 900818")
+}
+
+func TestOnlyItsHolderIsOfferedTheRoleOfAnAlwaysOnComputer(t *testing.T) {
+	s := smallscheme.New(t)
+	s.Join("Lee Moss", "RA2", core.RoleLead)
+	both := s.Join("Jo Marsh", "RA2", core.RoleGuardian|core.RoleAlwaysOn)
+	d := open(s, s.Founder, tabNamed("people"))
+	press(t, sheetNamed(t, d, "Lee Moss"), "Change roles")
+	uitest.Lacks(t, d.LastDialog().Content, "Always-on")
+
+	d = open(s, s.Founder, tabNamed("people"))
+	press(t, sheetNamed(t, d, "Jo Marsh"), "Change roles")
+	uitest.Wants(t, d.LastDialog().Content, "Always-on computer")
+	submit(d)
+	expect.Equal(t, d.Done, []command.Command{members.ChangeRoles{Person: both.Person, Org: "RA2", Roles: core.RoleGuardian | core.RoleAlwaysOn}})
 }

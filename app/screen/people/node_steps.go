@@ -68,7 +68,7 @@ func (s *screen) noteStep() fyne.CanvasObject {
 
 func (s *screen) saveNote(path string, say func(string)) {
 	me, until := s.desk.Me(), core.InstantOf(s.desk.Now().AddDate(0, 0, noteValidDays))
-	invite := members.InvitePerson{Name: core.AlwaysOnName, Org: me.Org, Roles: core.RoleVolunteer, Until: until}
+	invite := members.InvitePerson{Name: core.AlwaysOnName, Org: me.Org, Roles: core.RoleAlwaysOn, Until: until}
 	for _, member := range s.all.alwaysOn {
 		if member.Person.Org == me.Org && !hasLeft(member) {
 			invite = members.InvitePerson{Person: member.Person.ID, Until: until}

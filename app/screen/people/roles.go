@@ -1,6 +1,7 @@
 package people
 
 import (
+	"slices"
 	"strings"
 
 	"settle.example/settle/app/xwidget"
@@ -20,6 +21,12 @@ var roles = []role{
 	{core.RoleCoordinator, "Coordinator", "is responsible for the whole system and sets the rent cap"},
 	{core.RoleRegistrar, "Registrar", "manages access to Settle by adding people and changing roles"},
 	{core.RoleGuardian, "Guardian", "is a Freedom to Speak Up guardian, who reads and answers concerns"},
+	{core.RoleAlwaysOn, "Always-on computer", "has a computer that manages calendars and passes changes on"},
+}
+
+// rolesToChoose returns the roles that suit a person, and any others that are held.
+func rolesToChoose(held core.Roles) []role {
+	return slices.DeleteFunc(slices.Clone(roles), func(r role) bool { return r.role == core.RoleAlwaysOn && !held.Has(r.role) })
 }
 
 // rolesText is roles in everyday form: "Host, recruitment lead".
@@ -46,16 +53,16 @@ const holdsCopy = "copy"
 // roleOptions returns the roles to look for.
 func roleOptions() []xwidget.Option {
 	options := []xwidget.Option{{Value: "", Label: "All roles"}}
-	for _, r := range roles {
+	for _, r := range rolesToChoose(0) {
 		options = append(options, xwidget.Option{Value: r.role.String(), Label: r.label})
 	}
 	return append(options, xwidget.Option{Value: holdsCopy, Label: "Holds a copy"})
 }
 
-// newRoleGroup is boxes for all roles, those ticked that are held.
+// newRoleGroup is boxes for the roles, those ticked that are held.
 func newRoleGroup(held core.Roles) *xwidget.CheckGroup {
 	var options []xwidget.Option
-	for _, r := range roles {
+	for _, r := range rolesToChoose(held) {
 		options = append(options, xwidget.Option{Value: r.role.String(), Label: r.label, Note: r.does})
 	}
 	g := xwidget.NewCheckGroup(options, false, nil)

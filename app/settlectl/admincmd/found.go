@@ -20,7 +20,7 @@ type FoundCmd struct {
 	Board           string     `placeholder:"BOARD" help:"The name or ODS code of your integrated care board. Default: the board that covers your trust."`
 	Postcode        string     `help:"Your organisation's postcode. You only need this if your organisation is not listed. You will also need to use --org and --board."`
 	Person          string     `required:"" placeholder:"NAME" help:"The name your colleagues know you by."`
-	Roles           core.Roles `default:"coordinator,registrar,lead,host,volunteer" placeholder:"ROLES" help:"Your roles, separated by commas: coordinator, registrar, lead, host, volunteer, guardian."`
+	Roles           core.Roles `default:"coordinator,registrar,lead,host,volunteer" placeholder:"ROLES" help:"Your roles, separated by commas: coordinator, registrar, lead, host, volunteer, guardian, always-on."`
 	Rehearsal       bool       `help:"Set up a practice system for training. It is clearly labelled, and you can change its date and time with --now."`
 	Recovery        string     `placeholder:"FILE" type:"path" help:"Where to save the recovery file. Default: it waits in the data folder, and is locked if this computer's key is protected."`
 	PassphraseFile  string     `placeholder:"FILE" type:"path" help:"Protect the recovery file with a passphrase. Enter the name of a file that has the passphrase on its first line."`

@@ -25,7 +25,7 @@ import (
 type InviteCmd struct {
 	Org     cli.Organisation `placeholder:"TRUST" help:"The name or ODS code of their organisation."`
 	Person  string           `placeholder:"NAME" help:"The name their colleagues know them by."`
-	Roles   core.Roles       `placeholder:"ROLES" help:"Their roles, separated by commas."`
+	Roles   core.Roles       `placeholder:"ROLES" help:"Their roles, separated by commas: host, volunteer, lead, coordinator, registrar, guardian, always-on. Use always-on for an always-on computer."`
 	For     string           `placeholder:"ID" help:"The ID of an existing member who needs to add another computer. Use this instead of --org, --person and --roles."`
 	Found   bool             `help:"Use this with --for if the member's lost computer has been found and nobody else has had access to it. Settle will then accept any changes that the computer had not shared."`
 	Out     string           `required:"" placeholder:"FILE" help:"The invitation file to create. It must not already exist."`

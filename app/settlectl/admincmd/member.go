@@ -23,7 +23,7 @@ type MemberCmd struct {
 	Merge      memberMergeCmd      `cmd:"" help:"Merge 2 records of the same host or volunteer."`
 	Separate   memberSeparateCmd   `cmd:"" help:"Undo a merge of 2 records."`
 	SameBed    memberSameBedCmd    `cmd:"" help:"Keep only one of a host’s 2 listings for the same bed."`
-	Node       memberNodeCmd       `cmd:"" help:"Choose the always-on computer that manages a trust’s room calendars and sends its emails."`
+	Node       memberNodeCmd       `cmd:"" help:"Choose the always-on computer that manages a trust’s room calendars and sends its emails. Its owner gets the role always-on, if they need it."`
 	TakeOver   memberTakeOverCmd   `cmd:"" help:"Transfer all the room calendars and offers of help that a lost computer managed to this computer."`
 	WriteAgain memberWriteAgainCmd `cmd:"" help:"Restore changes that were lost because 2 computers were using the same key. Use this command if “settlectl today” tells you to."`
 
@@ -34,7 +34,7 @@ type MemberCmd struct {
 type memberAddCmd struct {
 	Name  string           `required:"" help:"The name that their colleagues know them by."`
 	Org   cli.Organisation `required:"" placeholder:"TRUST" help:"Their organisation, by name or ODS code."`
-	Roles core.Roles       `required:"" placeholder:"ROLES" help:"Their roles, separated by commas."`
+	Roles core.Roles       `required:"" placeholder:"ROLES" help:"Their roles, separated by commas: host, volunteer, lead, coordinator, registrar, guardian, always-on."`
 }
 
 // Run adds them.
@@ -54,7 +54,7 @@ func (c *memberAddCmd) Run(e *cli.Env) error {
 // memberRolesCmd changes what a person may do.
 type memberRolesCmd struct {
 	Person string           `arg:"" help:"The ID of the person. You can enter just the first 6 characters."`
-	Roles  core.Roles       `required:"" placeholder:"ROLES" help:"Their new roles, separated by commas. Include any roles they are keeping."`
+	Roles  core.Roles       `required:"" placeholder:"ROLES" help:"Their new roles, separated by commas: host, volunteer, lead, coordinator, registrar, guardian, always-on. Include any roles they are keeping."`
 	Org    cli.Organisation `placeholder:"TRUST" help:"Their new organisation. Default: no change."`
 	AtOnce bool             `help:"Remove their old roles immediately, without waiting for their computer to receive the change. Use this if you no longer trust the person."`
 }

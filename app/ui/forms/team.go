@@ -78,7 +78,7 @@ func teamOptions(ref *assets.Reference, members []query.MemberRow, role core.Tea
 		p := m.Person
 		o := xwidget.Option{Value: p.ID.String(), Label: m.Name}
 		switch {
-		case p.Roles == 0, role == core.TeamLead && !p.Roles.Has(core.RoleLead|core.RoleCoordinator):
+		case p.Roles == 0, m.AlwaysOn, role == core.TeamLead && !p.Roles.Has(core.RoleLead|core.RoleCoordinator):
 		case p.Org == org:
 			own = append(own, o)
 		default:

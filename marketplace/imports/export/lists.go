@@ -273,8 +273,12 @@ func (x *export) readMembers(ctx context.Context) error {
 				x.Notes = append(x.Notes, m.Name+" has not been exported because they are not available. Ask a coordinator.")
 				continue
 			}
+			isComputer, err := members.IsComputer(v, m.ID, m.Name)
+			if err != nil {
+				return err
+			}
 			for role, table := range map[core.Roles]*sheet{core.RoleHost: hosts, core.RoleVolunteer: volunteers} {
-				if m.Roles.Has(role) && !v.System().IsAlwaysOn(m.ID, m.Name) {
+				if m.Roles.Has(role) && !isComputer {
 					table.add(m.Name, m.Contact.Email, m.Contact.Phone, m.Org, strings.Join((m.Roles&members.ImportedRoles).Names(), "; "))
 					table.people = append(table.people, m.ID.String())
 				}

@@ -95,7 +95,7 @@ func (l *hostList) compareDetails(r *reader, c *imports.ImportRoom, host *member
 	name, email, phone := r.hostName(), r.memberEmail(), r.memberPhone(host)
 	byEmail := l.members.withEmail(email) != nil
 	differs := email != "" && !byEmail || phone != "" && phone != host.Contact.Phone
-	onlyHosts := host.Roles&^core.RoleVolunteer == core.RoleHost
+	onlyHosts := host.Roles&^(core.RoleVolunteer|core.RoleAlwaysOn) == core.RoleHost
 	mayCorrect := l.members.mayAdd && onlyHosts && name != "" && (byEmail || l.hasRoom(host, c))
 	switch {
 	case name == "" || wordsOf(name) == wordsOf(nameLike(host, name)):

@@ -42,7 +42,7 @@ func (f *finder) isUnexpected(r command.AccessRow, j *core.MemberJoined, upgrade
 		return f.isNews(r)
 	}
 	// An earlier computer is nearly always their own. It is only worth a check if their role opens other people's details.
-	if f.me.Roles&^(core.RoleHost|core.RoleVolunteer) == 0 {
+	if !f.me.Roles.Has(trusted) {
 		return false
 	}
 	// Somebody may have joined in their name before they did. If they invited this computer themselves, they know.
@@ -89,7 +89,11 @@ func (f *finder) findOwnRoles() {
 	for _, r := range f.rows {
 		m, ok := r.Fact.(*core.MemberRoles)
 		// The recovery file only changes the roles of the person who uses it.
-		if ok && m.Person == f.me.Person && f.isNews(r) && !f.isMine(r) && !f.sys.IsRecovery(r.Ref.Device) && f.counts(r, managers) {
+		if !ok || m.Person != f.me.Person || !f.isNews(r) || f.isMine(r) || f.sys.IsRecovery(r.Ref.Device) || !f.counts(r, managers) {
+			continue
+		}
+		// Settle gives the role of an always-on computer automatically, and it opens nobody's details.
+		if was := f.postBefore(m.Person, r.Clock); m.Org != was.org || m.Roles != was.roles|core.RoleAlwaysOn {
 			changes = append(changes, r)
 		}
 	}

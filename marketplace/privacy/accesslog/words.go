@@ -37,7 +37,11 @@ func (h *history) postWords(p post) string {
 	if p.roles == 0 {
 		return "no role at " + h.orgName(p.org)
 	}
-	return listOf(p.roles.Names()) + " at " + h.orgName(p.org)
+	names := (p.roles &^ core.RoleAlwaysOn).Names()
+	if p.roles.Has(core.RoleAlwaysOn) {
+		names = append(names, "always-on computer")
+	}
+	return listOf(names) + " at " + h.orgName(p.org)
 }
 
 func teamWords(role core.TeamRole) string {

@@ -175,8 +175,18 @@ var roomRefusals = refusals{
 	"has no host": func(s *fixture.Refusal) {
 		s.No(s.Host, rooms.ClaimRoom{Room: s.Lead.Do(listing(s, func(f *core.RoomFacts) { f.Supply = core.SupplyTrust })).Began[0]}).Final()
 	},
-	"Only staff at Royal Surrey NHS Foundation Trust": func(s *fixture.Refusal) { s.No(s.Host, rooms.ClaimRoom{Room: unclaimed(s)}).By(s.Founder) },
-	"photo has already been added":                    func(s *fixture.Refusal) { s.Do(s.Host, photo(s, 1)).No(s.Host, photo(s, 1)).Final() },
+	"is not in your name": func(s *fixture.Refusal) {
+		room, jo := unclaimed(s), s.Join("Jo Marsh", "RA2", core.RoleHost)
+		s.No(jo, rooms.ClaimRoom{Room: room})
+		s.Do(s.Founder, rooms.NameOwner{Room: room, Person: jo.Person}).Again()
+	},
+	"Only staff at Royal Surrey NHS Foundation Trust": func(s *fixture.Refusal) {
+		room, jo := unclaimed(s), s.Join("Jo Marsh", "RA2", core.RoleHost)
+		s.Do(s.Founder, rooms.NameOwner{Room: room, Person: jo.Person})
+		s.Do(s.Founder, members.ChangeRoles{Person: jo.Person, Org: "RTP", Roles: core.RoleHost}).No(jo, rooms.ClaimRoom{Room: room})
+		s.Do(s.Founder, members.ChangeRoles{Person: jo.Person, Org: "RA2", Roles: core.RoleHost}).Again()
+	},
+	"photo has already been added": func(s *fixture.Refusal) { s.Do(s.Host, photo(s, 1)).No(s.Host, photo(s, 1)).Final() },
 	"Remove one first": func(s *fixture.Refusal) {
 		for n := range byte(core.MaxPhotos) {
 			s.Do(s.Host, photo(s, n+1))

@@ -72,6 +72,7 @@ var peopleRefusals = refusals{
 		listed := imports.ImportRoom{Facts: listing(s, func(f *core.RoomFacts) { f.Import = [16]byte{1} }).Facts, Week: 9000}
 		s.RoomID = s.Founder.Do(listed).Began[0]
 		accept, jo := bookings.AcceptBooking{Booking: s.Requested(), OnlyIfRead: true}, s.Join("Jo Marsh", "RA2", core.RoleHost)
+		s.Do(s.Founder, rooms.NameOwner{Room: s.RoomID, Person: jo.Person})
 		s.Do(jo, rooms.ClaimRoom{Room: s.RoomID}).No(jo, accept).By(s.Founder)
 	},
 	"does not have the host role": func(s *fixture.Refusal) {

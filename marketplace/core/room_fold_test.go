@@ -109,6 +109,7 @@ func TestClaimedRoomOfAHostWhoIsOut(t *testing.T) {
 				c.Facts.Import, c.Facts.HostOrg, c.Facts.Pending, c.Facts.Guards = [16]byte{7}, "RXX", true, 0
 				c.Safety, c.Facts.Shared = rooms.RoomSafety{}, 0
 			})
+			m.Founder.Do(rooms.NameOwner{Room: m.RoomID, Person: m.Host.Person})
 			m.Later()
 			m.Host.Do(rooms.ClaimRoom{Room: m.RoomID, Home: m.Host.Home()})
 			m.Later()

@@ -89,6 +89,14 @@ func (p *Progress) Cover(ctx context.Context, months int) (*Cover, error) {
 	return p.CoverOf(ctx, monthsBefore(p.Today+1, months))
 }
 
+// CoverBeside is [Progress.Cover] for the figures beside a self-assessment. It is empty if the reader may not see totals.
+func (p *Progress) CoverBeside(ctx context.Context, months int) (*Cover, error) {
+	if !visibility.Totals.OpenTo(p.me.Roles) {
+		return &Cover{p: p}, nil
+	}
+	return p.Cover(ctx, months)
+}
+
 // CoverOf compares support for the people who have landed in a period. Either end of it can be left open.
 func (p *Progress) CoverOf(ctx context.Context, landed core.Range) (*Cover, error) {
 	landed.To = min(cmp.Or(landed.To, core.MaxDate), p.Today+1)

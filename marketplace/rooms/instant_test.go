@@ -256,6 +256,7 @@ func TestAClaimEndsTheRules(t *testing.T) {
 	if !m.Room(room).Instant.On {
 		t.Fatal("the rules of the organisation are not in force")
 	}
+	m.Founder.Do(rooms.NameOwner{Room: room, Person: m.Host.Person})
 	m.Later()
 	m.Host.Do(rooms.ClaimRoom{Room: room, Home: m.Host.Home()})
 	if r := m.Room(room); r.Facts.Host != m.Host.Person || r.Instant.On {

@@ -40,6 +40,7 @@ func newCovering(t *testing.T) *covering {
 	c.shareAll()
 	facts := core.RoomFacts{Import: [16]byte{1}, HostOrg: "RA2", Outcode: "GU2", Cell: core.Cell{Lat: 5124, Lon: -60}, Area: "Guildford", Guests: 1}
 	c.room = storetest.Do(t, c.sue, imports.ImportRoom{Facts: facts, Week: 11000}).Began[0]
+	storetest.Do(t, c.sue, rooms.NameOwner{Room: c.room, Person: storetest.PersonAt(t, c.hana)})
 	c.shareAll()
 	return c
 }

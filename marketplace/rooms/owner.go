@@ -136,7 +136,7 @@ func ListedByHost(r *core.Room, sys *core.System) bool {
 	return lister != nil && lister.Person == r.Facts.Host
 }
 
-// ClaimRoom makes the person the host of a room that an import brought.
+// ClaimRoom makes the person the host of a room that leads have put in their name.
 type ClaimRoom struct {
 	Room core.ID
 	Home core.ID // the person's own; may be empty until it is added
@@ -164,6 +164,9 @@ func (c ClaimRoom) Decide(v command.View) ([]core.Draft, error) {
 		return nil, core.Errorf(core.NotAllowed, "This room is listed for another host, so you cannot claim it. If it is yours, tell your recruitment lead.")
 	case r.Facts.Supply != core.SupplyHome:
 		return nil, core.Errorf(core.Refused, "This room belongs to %s and has no host, so there is nothing to claim.", command.OrgLabel(r.Facts.HostOrg))
+	case r.Owner.IsZero():
+		return nil, core.Errorf(core.NotAllowed, "This room is not in your name, so you cannot claim it. "+
+			"If it is yours, ask a lead at %s to record you as its host.", command.OrgLabel(r.Facts.HostOrg))
 	case !actor.Roles.Has(core.RoleHost):
 		return nil, core.Errorf(core.NotAllowed, "You do not have the host role yet. Ask your Settle registrar (who manages access) "+
 			"to add it.")

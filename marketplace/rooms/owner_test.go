@@ -34,8 +34,9 @@ func TestImportedRoom(t *testing.T) {
 	})
 	fixture.ExpectError(t, err, core.OverCap, "£109.82 a week, which is 90% of an estimated average rent of £122.03")
 
-	_, err = stranger.Try(rooms.ClaimRoom{Room: id})
-	fixture.ExpectError(t, err, core.NotAllowed, "Only staff at Surrey and Sussex Healthcare NHS Trust")
+	_, err = staff.Try(rooms.ClaimRoom{Room: id})
+	fixture.ExpectError(t, err, core.NotAllowed, "ask a lead at Surrey and Sussex Healthcare NHS Trust")
+	importer.Do(rooms.NameOwner{Room: id, Person: staff.Person})
 	home := staff.Home()
 	_, err = stranger.Try(rooms.ClaimRoom{Room: id, Home: home})
 	fixture.ExpectError(t, err, core.NotAllowed, "")
@@ -48,7 +49,7 @@ func TestImportedRoom(t *testing.T) {
 	expect.Equal(t, r.Kept.Begun, true)
 	_, err = importer.Try(rooms.PriceRoom{Room: id, Week: 9000})
 	fixture.ExpectError(t, err, core.NotAllowed, "Only the host can change this room")
-	_, err = staff.Try(rooms.ClaimRoom{Room: id})
+	_, err = stranger.Try(rooms.ClaimRoom{Room: id})
 	fixture.ExpectError(t, err, core.Refused, "already has a host")
 
 	today := w.Today()

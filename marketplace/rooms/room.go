@@ -43,7 +43,7 @@ type RoomFilter struct {
 	Pending     bool
 	Reprice     bool // over the cap in force
 	NoAddress   bool
-	ClaimableBy core.ID // only rooms in a home that have no host, and no owner but this person
+	ClaimableBy core.ID // only rooms that leads manage in this person's name
 	Text        string
 	Offset      int
 	Limit       int

@@ -160,6 +160,8 @@ func TestTheAddressFollowsAnAcceptanceByRules(t *testing.T) {
 		Personal: core.Personal{Given: "Adaeze", Family: "Nwosu"},
 	}).Began[0]
 	storetest.Exchange(t, keeper, host)
+	storetest.Do(t, keeper, rooms.NameOwner{Room: room, Person: storetest.PersonAt(t, host)})
+	storetest.Exchange(t, keeper, host)
 	home := storetest.Do(t, host, rooms.AddHome{LodgerLimit: 2, Address: "1 Mill Lane, Guildford"}).Began[0]
 	storetest.Do(t, host, rooms.ClaimRoom{Room: room, Home: home})
 	rules := storetest.Do(t, host, rooms.SetInstantRules{Room: room, RoomRules: core.RoomRules{On: true, For: core.InstantAny}}).Refs[0]

@@ -70,9 +70,11 @@ func (x storeIndex) ShownRooms(host core.ID) ([]rooms.RoomRow, error) {
 	if err != nil {
 		return nil, err
 	}
-	var w where
+	w, err := x.a.shownRooms(x.ctx)
+	if err != nil {
+		return nil, err
+	}
 	w.and("r.room IN "+roomsOfHost, host, records, records)
-	x.a.onlyShownRooms(&w)
 	return x.a.rooms(x.ctx, w, -1, 0)
 }
 

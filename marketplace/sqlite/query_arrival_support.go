@@ -21,7 +21,7 @@ type landing struct {
 
 // Arrived returns the people who came in a period, for reports. Someone who may not see arrivals is not told who they are.
 func (s *Store) Arrived(ctx context.Context, f support.Filter) (all support.People, err error) {
-	err = s.ask(ctx, func(a *asking) error {
+	err = s.askAbout(ctx, visibility.Totals, func(a *asking) error {
 		landings, err := a.landings(ctx, f)
 		if err != nil {
 			return err

@@ -57,7 +57,7 @@ func TestAHostIsOnlyToldThatTheStayHasEnded(t *testing.T) {
 }
 
 func TestAHostGetsNoAreasOrLastSeenTimes(t *testing.T) {
-	h := newPlacement(t, core.RoleHost|core.RoleVolunteer)
+	h := newPlacement(t, core.RoleHost|core.RoleGuardian) // who sees other totals
 	for s, sees := range map[*sqlite.Store]bool{h.lead: true, h.host: false} {
 		for _, f := range []nights.Filter{{By: nights.ByArea | nights.ByMonth}, {Area: "Guildford"}} {
 			_, err := s.Nights(t.Context(), f)

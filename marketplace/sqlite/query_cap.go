@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/privacy/visibility"
 	"settle.example/settle/marketplace/rooms"
 )
 
@@ -64,7 +65,7 @@ func (s *Store) RoomsOver(ctx context.Context, next rooms.SetCap) (rooms.CapPrev
 	}
 	policy := core.Cap{Percent: next.Percent, Areas: areas, Services: next.Services, HomesOnly: next.HomesOnly}
 	p := rooms.CapPreview{In: []rooms.AreaCount{}}
-	err := s.ask(ctx, func(a *asking) error {
+	err := s.askAbout(ctx, visibility.Totals, func(a *asking) error {
 		const query = "SELECT r.area, r.included, r.week, iif(r.host IS NULL, r.supply, {supply: home}), count(*) FROM room r WHERE " +
 			roomStateAt + " = {room: live} GROUP BY 1, 2, 3, 4"
 		over := map[string]int{}

@@ -12,7 +12,7 @@ import (
 
 // BedShortages returns the hospitals that will have too few rooms. Only leads and coordinators get people and counts.
 func (s *Store) BedShortages(ctx context.Context) (outlook cohort.Outlook, err error) {
-	err = s.ask(ctx, func(a *asking) error {
+	err = s.askAbout(ctx, visibility.Totals, func(a *asking) error {
 		period := cohort.OutlookPeriod(a.today)
 		needs, err := a.bedNeeds(ctx, period.To)
 		if err != nil {

@@ -28,7 +28,7 @@ func shortages(t *testing.T, s *sqlite.Store) map[string]int {
 const farnhamRoad = "Farnham Road Hospital" // in Guildford, as the rooms are
 
 func TestShortageOfRoomsWithinReach(t *testing.T) {
-	h := newPlacement(t, core.RoleHost)
+	h := newPlacement(t, core.RoleHost|core.RoleGuardian)
 	storetest.AddArrival(t, h.other, h.c, "RTP")
 	h.share()
 	expect.Equal(t, shortages(t, h.coordinator), map[string]int{"East Surrey Hospital": 1})

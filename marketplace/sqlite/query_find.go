@@ -111,6 +111,7 @@ type finder struct {
 	found     int
 	hits      []bookings.RoomHit
 	checked   map[int64]rooms.Findings // the candidates so far, and whether their home is full
+	own       map[int64]bool           // the only rooms that the user may find; nil for all
 }
 
 // Where a finder's args have the number of guests, and the days until the first night.
@@ -169,6 +170,9 @@ func newFinder(ctx context.Context, a *asking, search bookings.RoomSearch) (*fin
 	if !a.seesAll(visibility.Stays) { // or they could find someone's stays and blocked nights by trying dates
 		f.search.Dates = core.Range{}
 	}
+	if err := f.readOwn(ctx); err != nil {
+		return nil, err
+	}
 	f.args = []any{
 		search.Features, a.today, max(search.Guests, 1), search.Bathroom, supply, search.HostOrg, atMostMin, atLeastMax, notice, most, policy,
 		f.search.Dates.To, f.search.Dates.From,
@@ -176,6 +180,19 @@ func newFinder(ctx context.Context, a *asking, search bookings.RoomSearch) (*fin
 	p := pairsOf(search.Features)
 	f.cells = []any{most, p[0], p[1], p[2], p[3]}
 	return f, nil
+}
+
+func (f *finder) readOwn(ctx context.Context) error {
+	w, err := f.ownRooms(ctx)
+	if err != nil || len(w.conditions) == 0 {
+		return err
+	}
+	own, err := collectColumn[int64](ctx, f, "SELECT r.room FROM room r"+w.String(), w.args)
+	f.own = map[int64]bool{}
+	for _, room := range own {
+		f.own[room] = true
+	}
+	return err
 }
 
 // find finds the rooms, nearest or cheapest first. It returns early if the organisation has no rooms.
@@ -367,7 +384,7 @@ func (f *finder) take(ctx context.Context, batch []candidate) error {
 		for _, c := range batch[:n] {
 			_, seen := f.checked[c.room]
 			f.checked[c.room] = rooms.HomeFull.If(full[c.room])
-			if !seen && !full[c.room] && !stopped[c.room] {
+			if !seen && !full[c.room] && !stopped[c.room] && (f.own == nil || f.own[c.room]) {
 				open = append(open, c)
 			}
 		}

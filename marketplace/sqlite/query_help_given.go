@@ -19,7 +19,7 @@ const helpPairings = `SELECT o.kind, o.volunteer, o.org, p.arrival, p.guest_org,
 
 // HelpPairings implements [nights.HelpSource].
 func (s *Store) HelpPairings(ctx context.Context, follow bool) (all []nights.HelpPairing, err error) {
-	err = s.ask(ctx, func(a *asking) error {
+	err = s.askAbout(ctx, visibility.Totals, func(a *asking) error {
 		ref, err := a.localReference(ctx)
 		if err != nil {
 			return err

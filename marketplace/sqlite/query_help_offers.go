@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/privacy/visibility"
 	"settle.example/settle/marketplace/volunteers"
 )
 
@@ -50,7 +49,7 @@ func (s *Store) Offers(ctx context.Context, f volunteers.OfferFilter) ([]volunte
 func (s *Store) OfferDetail(ctx context.Context, id core.ID) (volunteers.OfferDetail, error) {
 	var d volunteers.OfferDetail
 	err := s.ask(ctx, func(a *asking) error {
-		if err := a.requireShown(ctx, visibility.Listings, a.onlyShownOffers, "offer o WHERE o.offer = "+numberOf, id); err != nil {
+		if err := a.requireOffer(ctx, id); err != nil {
 			return err
 		}
 		var w where
@@ -78,8 +77,11 @@ func (s *Store) OfferDetail(ctx context.Context, id core.ID) (volunteers.OfferDe
 }
 
 func (a *asking) whereOffers(ctx context.Context, f volunteers.OfferFilter) (where, error) {
-	var w where
-	a.onlyShownOffers(&w)
+	w, err := a.ownOffers(ctx)
+	if err != nil {
+		return w, err
+	}
+	a.onlyPublishedOffers(&w)
 	if f.Kind != nil {
 		w.and("o.kind = ?", *f.Kind)
 	}

@@ -8,6 +8,7 @@ import (
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/guests"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/query"
 	"settle.example/settle/marketplace/sqlite/storetest"
 	"settle.example/settle/marketplace/volunteers"
@@ -20,6 +21,7 @@ func TestANumberInAnOfferFromAnEarlierReleaseIsOnlyShownToThoseWhoMayChangeIt(t 
 		Fact:    &core.OfferMade{Facts: core.OfferFacts{Kind: core.OfferPickup, Capacity: 1, Volunteer: k.Person(k.Hana), Org: storetest.Must(k.Hana.Me(t.Context())).Org}},
 		Private: core.Private{Text: map[core.Field]string{core.FieldTitle: "Lifts: " + number, core.FieldOffers: "Ring " + number + " first."}},
 	}})
+	k.Do(k.Coordinator, members.ChangeRoles{Person: k.Person(k.NewHost), Org: "RA2", Roles: core.RoleGuardian})
 	seen := storetest.Must(k.NewHost.Offers(t.Context(), volunteers.OfferFilter{}))[0]
 	expect.Equal(t, []string{seen.Title, seen.Note}, []string{"Lifts: [removed]", "Ring [removed] first."})
 	expect.Contains(t, storetest.Must(k.Hana.OfferDetail(t.Context(), offer)).Note, number)

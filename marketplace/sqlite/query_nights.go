@@ -15,7 +15,7 @@ import (
 // Nights implements [query.Queries]. The rules of the ledger are in [nights.Report].
 func (s *Store) Nights(ctx context.Context, f nights.Filter) ([]nights.Row, error) {
 	var rows []nights.Row
-	err := s.ask(ctx, func(a *asking) error {
+	err := s.askAbout(ctx, visibility.Totals, func(a *asking) error {
 		if (f.By&nights.ByArea != 0 || f.Area != "") && !a.seesAll(visibility.Areas) {
 			return visibility.Areas.Refusal()
 		}

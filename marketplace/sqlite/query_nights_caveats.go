@@ -22,8 +22,12 @@ func (s *Store) Caveats(ctx context.Context, f nights.Filter) (report.Caveats, e
 }
 
 // UnrecordedNights is [Store.Caveats], with the unrecorded nights by month and by trust for those who may see small figures.
+// It is empty for those who see no totals.
 func (s *Store) UnrecordedNights(ctx context.Context, f nights.Filter) (c probable.Nights, _ error) {
 	err := s.ask(ctx, func(a *asking) (err error) {
+		if !a.seesAll(visibility.Totals) {
+			return nil
+		}
 		f.By, f.Area, f.Group = 0, "", ""
 		if c, err = a.unrecordedNights(ctx, f); err != nil {
 			return err
@@ -105,7 +109,7 @@ func (a *asking) eachOverdueStay(ctx context.Context, since core.Date, take func
 
 // BookedUnchecked implements [report.CaveatSource].
 func (s *Store) BookedUnchecked(ctx context.Context, nights core.Range) (found bool, _ error) {
-	err := s.ask(ctx, func(a *asking) error {
+	err := s.askAbout(ctx, visibility.Totals, func(a *asking) error {
 		_, err := one(ctx, a, `SELECT EXISTS (SELECT 1 FROM room r CROSS JOIN booking b ON b.room = r.room
 			WHERE NOT r.safety_dated AND b.confirmed_at > 0 AND b.held_to > ? AND b.held_from < ?)`,
 			[]any{nights.From, nights.To}, &found)

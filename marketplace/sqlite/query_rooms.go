@@ -59,8 +59,10 @@ func roomSearchJoin(f rooms.RoomFilter) string {
 }
 
 func (a *asking) whereRooms(ctx context.Context, f rooms.RoomFilter) (where, error) {
-	var w where
-	a.onlyShownRooms(&w)
+	w, err := a.shownRooms(ctx)
+	if err != nil {
+		return w, err
+	}
 	if f.Mine {
 		mine := []where{}
 		if !a.me.Person.IsZero() {
@@ -89,8 +91,7 @@ func (a *asking) whereRooms(ctx context.Context, f rooms.RoomFilter) (where, err
 		w.and("r.home IS NULL AND r.state <> {room: retired}")
 	}
 	if !f.ClaimableBy.IsZero() {
-		w.and("r.host IS NULL AND r.supply = ? AND r.state <> {room: retired} AND (r.owner = ? OR r.owner IS NULL AND r.pending = 1)",
-			core.SupplyHome, f.ClaimableBy)
+		w.and("r.host IS NULL AND r.supply = ? AND r.state <> {room: retired} AND r.owner = ?", core.SupplyHome, f.ClaimableBy)
 	}
 	if f.Reprice {
 		policy, err := a.capRow(ctx)

@@ -104,8 +104,8 @@ func checkMine(t *testing.T, w *markettest.World, s *sqlite.Store, me core.Actor
 	}
 	for _, id := range w.RoomIDs() {
 		d, err := s.RoomDetail(ctx, id)
-		if r := w.Room(id); err != nil && r.Facts.Host != me.Person && rooms.StateAt(r, w.Instant()) != core.RoomLive {
-			continue // not published
+		if r := w.Room(id); err != nil && r.Facts.Host != me.Person && (rooms.StateAt(r, w.Instant()) != core.RoomLive || !me.Roles.Has(core.FullRoles)) {
+			continue // not published, or not shown to hosts and volunteers
 		}
 		expect.NoError(t, err)
 		if d.Mine != w.Room(id).MayChange(w.System(), me, w.Today()) || d.KeptHere != (w.Room(id).Keeper == me.Device) {

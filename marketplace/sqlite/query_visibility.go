@@ -105,8 +105,46 @@ func (a *asking) onlyOwnMatches(w *where) {
 	}
 }
 
-// onlyShownOffers limits the offers o to published ones and the user's own.
-func (a *asking) onlyShownOffers(w *where) {
+// ownRooms returns the condition that limits the rooms r to the user's, and those booked for the people whom they
+// support. It is empty for someone who sees everyone's.
+func (a *asking) ownRooms(ctx context.Context) (where, error) {
+	return a.ownListings(ctx, "ifnull(r.host, r.owner)", `r.room IN (SELECT b.room FROM booking_person g
+		CROSS JOIN booking b ON b.booking = g.booking WHERE b.state <> {booking: draft} AND g.arrival IN `+supported+")")
+}
+
+// ownOffers is ownRooms for the offers o.
+func (a *asking) ownOffers(ctx context.Context) (where, error) {
+	return a.ownListings(ctx, "o.volunteer", "o.offer IN (SELECT p.offer FROM pairing p WHERE p.arrival IN "+supported+")")
+}
+
+func (a *asking) ownListings(ctx context.Context, owner, forSupported string) (w where, _ error) {
+	if a.seesAll(visibility.Published) {
+		return w, nil
+	}
+	records, err := a.withDuplicates(ctx, a.me.Person)
+	w.and("("+owner+" IN (SELECT unhex(value) FROM json_each(?)) OR ? AND "+forSupported+")", records, a.me.Roles != 0, a.me.Person)
+	return w, err
+}
+
+// requireOwn refuses a listing that ownRooms or ownOffers hides.
+func (a *asking) requireOwn(ctx context.Context, own func(context.Context) (where, error), from string, id core.ID) error {
+	only, err := own(ctx)
+	if err != nil {
+		return err
+	}
+	return a.requireShown(ctx, visibility.Published, func(w *where) { *w = only }, from, id)
+}
+
+func (a *asking) requireOffer(ctx context.Context, id core.ID) error {
+	const from = "offer o WHERE o.offer = " + numberOf
+	if err := a.requireOwn(ctx, a.ownOffers, from, id); err != nil {
+		return err
+	}
+	return a.requireShown(ctx, visibility.Listings, a.onlyPublishedOffers, from, id)
+}
+
+// onlyPublishedOffers limits the offers o to published ones and the user's own.
+func (a *asking) onlyPublishedOffers(w *where) {
 	if !a.seesAll(visibility.Listings) {
 		w.and("(o.volunteer = ? OR "+offerStateAt+" IN ({offer: open, full, lapsed}))", a.me.Person, a.today, a.today, a.today)
 	}
@@ -130,13 +168,19 @@ func (a *asking) onlyPublishedRooms(w *where) {
 	}
 }
 
-func (a *asking) onlyShownRooms(w *where) {
-	a.noOthersDrafts(w)
-	a.onlyPublishedRooms(w)
+// shownRooms returns the conditions on the rooms r that the user may see.
+func (a *asking) shownRooms(ctx context.Context) (where, error) {
+	w, err := a.ownRooms(ctx)
+	a.noOthersDrafts(&w)
+	a.onlyPublishedRooms(&w)
+	return w, err
 }
 
 func (a *asking) requireRoom(ctx context.Context, id core.ID) error {
 	const from = "room r WHERE r.room = " + numberOf
+	if err := a.requireOwn(ctx, a.ownRooms, from, id); err != nil {
+		return err
+	}
 	if err := a.requireShown(ctx, visibility.Drafts, a.noOthersDrafts, from, id); err != nil {
 		return err
 	}

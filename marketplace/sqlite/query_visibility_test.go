@@ -46,8 +46,8 @@ var shownTo = map[string][]privateThing{
 	"the host":             {theListing, theStay, theArrival, theDraft, thePause, theBlock},
 	"the volunteer":        {theListing, theMatch, theArrival, theHoliday},
 	"the pastoral contact": {theListing, theStay, theArrival, theMatch},
-	"another host":         {theListing},
-	"another volunteer":    {theListing},
+	"another host":         nil,
+	"another volunteer":    nil,
 	"a guardian":           {theListing},
 	"a registrar":          {theListing, theInvitee},
 	removedLead:            nil,
@@ -228,7 +228,7 @@ func TestEveryRoleAgainstEveryQuery(t *testing.T) {
 	}
 
 	t.Run("counts and searches give nothing away", func(t *testing.T) {
-		stranger, lead := w.computers["another volunteer"], w.computers["the lead"]
+		stranger, lead := w.computers["a guardian"], w.computers["the lead"]
 		count := must[int](t)
 		expect.Equal(t, count(stranger.CountArrivals(t.Context(), guests.ArrivalFilter{})), 0)
 		expect.Equal(t, count(stranger.CountBookings(t.Context(), bookings.BookingFilter{})), 0)
@@ -237,6 +237,31 @@ func TestEveryRoleAgainstEveryQuery(t *testing.T) {
 			search := bookings.RoomSearch{Dates: core.Range{From: first, To: first + 14}}
 			expect.Len(t, must[[]bookings.RoomHit](t)(stranger.FindRooms(t.Context(), search)), 1)
 			expect.Len(t, must[[]bookings.RoomHit](t)(lead.FindRooms(t.Context(), search)), 0)
+		}
+	})
+
+	t.Run("other people’s listings and the totals need a full role", func(t *testing.T) {
+		for who, want := range map[string]struct{ rooms, offers, totals bool }{
+			"the host":             {rooms: true},
+			"the volunteer":        {offers: true},
+			"the pastoral contact": {rooms: true, offers: true},
+			"another host":         {},
+			"a guardian":           {true, true, true},
+			"a registrar":          {true, true, true},
+		} {
+			s, ctx := w.computers[who], t.Context()
+			allowed := func(_ any, err error) bool { return core.CodeOf(err) != core.NotAllowed }
+			expect.Equal(t, allowed(s.RoomDetail(ctx, w.room)), want.rooms, who)
+			expect.Equal(t, len(must[[]rooms.RoomRow](t)(s.Rooms(ctx, rooms.RoomFilter{}))) > 0, want.rooms, who)
+			expect.Equal(t, len(must[[]bookings.RoomHit](t)(s.FindRooms(ctx, bookings.RoomSearch{}))) > 0, want.rooms, who)
+			expect.Equal(t, allowed(s.OfferDetail(ctx, w.offer)), want.offers, who)
+			expect.Equal(t, len(must[[]volunteers.OfferRow](t)(s.Offers(ctx, volunteers.OfferFilter{}))) > 0, want.offers, who)
+			for _, total := range []bool{
+				allowed(s.Nights(ctx, nights.Filter{})), allowed(s.HelpPairings(ctx, false)),
+				allowed(s.Arrived(ctx, support.Filter{})), allowed(s.RoomsOver(ctx, rooms.SetCap{Percent: 90})), allowed(s.BedShortages(ctx)),
+			} {
+				expect.Equal(t, total, want.totals, who)
+			}
 		}
 	})
 

@@ -96,11 +96,8 @@ func (w *week) mayBeReplaced(b weekStay, g *weekGuest) bool {
 	return len(b.Dates.Without(others...)) == 0
 }
 
-// isClaimedByAnother reports whether a host has claimed a room that was not listed for them.
-func isClaimedByAnother(r *core.Room) bool { return !r.ClaimedOn.IsZero() && r.Owner.IsZero() }
-
-// mayLackAddress is also true if the only computer that could read the address has been removed.
-func (w *week) mayLackAddress(r *core.Room) bool { return isClaimedByAnother(r) || w.hostOf(r).removed }
+// mayLackAddress is true if the only computer that could read the address has been removed.
+func (w *week) mayLackAddress(r *core.Room) bool { return w.hostOf(r).removed }
 
 // objection says why a room will not do, if the model knows of a reason.
 func (w *week) objection(r *core.Room, g *weekGuest, nights core.Range) string {
@@ -458,7 +455,7 @@ func (w *week) isBarred(r *core.Room) bool {
 		return false
 	}
 	host := w.hostOf(r)
-	if w.required && (host.checksCarried || isClaimedByAnother(r)) {
+	if w.required && host.checksCarried {
 		return storetest.Must(w.coordinator.store.RoomDetail(w.t.Context(), r.ID)).Clearance.Barred()
 	}
 	return w.required && !w.visits[visit{host, host.org, r.Facts.Home, r.Facts.Outcode}]

@@ -459,7 +459,7 @@ func (s *scene) aRoom() *core.Room { return s.roomThat(func(*core.Room) bool { r
 // roomToClaim also chooses its host. A room never passes from one person to another.
 func (s *scene) roomToClaim() (*core.Room, *colleague) {
 	host := s.memberWho(hasComputer)
-	r := s.roomThat(func(r *core.Room) bool { return r.Facts.Host.IsZero() && (r.Owner.IsZero() || s.hostOf(r) == host) })
+	r := s.roomThat(func(r *core.Room) bool { return r.Facts.Host.IsZero() && s.hostOf(r) == host })
 	s.by(host)
 	return r, host
 }

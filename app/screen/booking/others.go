@@ -22,6 +22,7 @@ import (
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/guests"
+	"settle.example/settle/marketplace/privacy/visibility"
 	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/safety"
 )
@@ -57,6 +58,11 @@ func (s *screen) find() { s.desk.Go(s.remainingStay().On(ui.To(ui.PageFind))) }
 // loadOthers reads what else is free, where the booking is in conflict.
 func (s *screen) loadOthers() {
 	if s.b.State != core.StateConflict {
+		return
+	}
+	if !visibility.Published.OpenTo(s.desk.Me().Roles) { // an empty list would read as "no room is free"
+		s.rooms.Objects = []fyne.CanvasObject{xwidget.NewTitledCard("What happens next", paragraph(s.conflict().Todo(false)))}
+		s.page.Refresh()
 		return
 	}
 	ui.Load(s.desk.Work(), &s.others, func(ctx context.Context) ([]bookings.RoomHit, error) { return s.data.Alternatives(ctx, s.id) },

@@ -66,8 +66,8 @@ func TestAConflictIsExplainedAndOtherRoomsAreListed(t *testing.T) {
 	garden := s.otherRoom("Garden room", func(c *rooms.ListRoom) { c.Week = 115_00 })
 	s.otherRoom("Loft room", func(c *rooms.ListRoom) { c.Facts.Cell.Lat += 10 })
 	page := s.open(s.host).Page()
-	uitest.Wants(t, page, "The guest’s lead needs to request another room", "Garden room")
-	uitest.Lacks(t, page, "Request room", "Search for more rooms")
+	uitest.Wants(t, page, "The guest’s lead needs to request another room")
+	uitest.Lacks(t, page, "Garden room", "No other suitable room", "Request room", "Search for more rooms")
 
 	data := &noAlternatives{Store: s.Founder.Store, err: errDamaged}
 	d, _ := s.show(s.Founder, data, s.route())

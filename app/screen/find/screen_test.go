@@ -224,7 +224,9 @@ func TestALeadBooksFromAResult(t *testing.T) {
 	expect.Equal(t, w.LastDialog().Title, "Phone Nora Field on 07700 900111")
 	expect.Len(t, w.Routes, 0)
 
-	expect.Equal(t, openAt(s, host, ui.To(ui.PageFind)).actions(), map[string]string{"Attic": "", "Box room": "", "Cabin": ""})
+	guardian := s.Join("Gita Shah", "RA2", core.RoleGuardian)
+	expect.Equal(t, openAt(s, host, ui.To(ui.PageFind)).actions(), map[string]string{"Box room": ""})
+	expect.Equal(t, openAt(s, guardian, ui.To(ui.PageFind)).actions(), map[string]string{"Attic": "", "Box room": "", "Cabin": ""})
 
 	s.Book(boxRoom, guest, 1)
 	s.Do(s.Founder, safety.StopPlacements{Subject: host.Person})

@@ -28,16 +28,14 @@ func (s *screen) roomToShow(ctx context.Context) (core.ID, error) {
 		return s.route.ID, nil
 	}
 	me := s.desk.Me()
-	rooms, err := s.data.Rooms(ctx, rooms.RoomFilter{HostOrg: me.Org, ClaimableBy: me.Person, Limit: claimableRead})
+	rooms, err := s.data.Rooms(ctx, rooms.RoomFilter{HostOrg: me.Org, ClaimableBy: me.Person})
 	for _, r := range rooms {
-		if r.Owner == me.Person && (r.State == core.RoomLive || r.State == core.RoomDraft) {
+		if r.State == core.RoomLive || r.State == core.RoomDraft {
 			return r.Room, err
 		}
 	}
 	return core.ID{}, err
 }
-
-const claimableRead = 500
 
 // unfinished reports whether the room is the user's own and still to be completed.
 func (s *screen) unfinished() bool {

@@ -307,7 +307,10 @@ func TestWhoCannotListIsTold(t *testing.T) {
 	host := newHost(t)
 	volunteer := member{host.Scheme, host.Join("Val Moss", "RA2", core.RoleVolunteer)}
 	uitest.Wants(t, volunteer.newForm().Page(), "You do not have the host role yet")
-	uitest.Wants(t, host.edit(host.Room(host.Member("Ruth Adams")), "").Page(), "You cannot edit this listing")
+	others := host.Room(host.Member("Ruth Adams"))
+	guardian := member{host.Scheme, host.Join("Gita Shah", "RA2", core.RoleHost|core.RoleGuardian)}
+	uitest.Wants(t, guardian.edit(others, "").Page(), "You cannot edit this listing")
+	uitest.Wants(t, host.edit(others, "").Page(), "You can only see your own rooms")
 
 	d := host.Desk(host.at)
 	d.Put(listroom.New(d, damaged{host.at.Store}, ui.To(ui.PageListRoom)))

@@ -73,7 +73,7 @@ func (s *roomPage) nameHost() {
 		ui.ActForm{
 			Title: "Whose room is this?", Verb: "Save host", Toast: "The host has been saved.", Fields: []*xwidget.Field{field},
 			Body: "The host’s name will appear on bookings, arrival packs and agreements. " +
-				"Nobody else will be able to claim the room.",
+				"If they use Settle, they can then manage the room themselves.",
 			Command: func() command.Command {
 				person, err := core.ParseID(choose.Value())
 				if err != nil {

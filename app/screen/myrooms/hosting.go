@@ -30,7 +30,6 @@ type hosting struct {
 	folds    parts.Folds
 	photos   *xwidget.Photos
 	pictures map[core.ID]*xwidget.Picture // by room; photos keeps every picture that is made
-	claim    *claimSearch                 // nil until its fold is opened
 }
 
 func newHosting(desk ui.Desk, data Data) *hosting {
@@ -105,7 +104,7 @@ func (s *hosting) get(ctx context.Context, me command.Me) (m listData, err error
 	if m.money, err = readMoney(ctx, s.data, me.Person); err != nil {
 		return m, err
 	}
-	m.unclaimed, err = findUnclaimed(ctx, s.data, me, "")
+	m.unclaimed, err = findUnclaimed(ctx, s.data, me)
 	return m, err
 }
 

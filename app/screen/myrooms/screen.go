@@ -57,9 +57,6 @@ func New(desk ui.Desk, data Data, r ui.Route) ui.Screen {
 // mostCards is the most rooms that have a card each. More go into a table.
 const mostCards = 6
 
-// unclaimedShown is how many rooms that nobody has claimed are shown; what is typed finds the others.
-const unclaimedShown = 6
-
 // list is the page of all rooms.
 type list struct {
 	*hosting

@@ -163,11 +163,11 @@ func TestNoNightsYetSaysWhatIsCounted(t *testing.T) {
 	uitest.Wants(t, d.Page(), "No stays yet")
 }
 
-func TestAHostSeesOnlyTheFiguresOfASharedReport(t *testing.T) {
+func TestARegistrarSeesOnlyTheFiguresOfASharedReport(t *testing.T) {
 	s, _ := busyFebruary(t)
-	host := s.Join("Joan Ede", "RA2", core.RoleHost)
+	registrar := s.Join("Joan Ede", "RA2", core.RoleRegistrar)
 	for org, want := range map[string]string{"RA2": "56", "RTP": "*"} {
-		d := s.open(host, page.Set("guest", org))
+		d := s.open(registrar, page.Set("guest", org))
 		uitest.Wants(t, d.Page(), "Only recruitment leads and coordinators")
 		expect.Equal(t, firstGrid(d.Page()).Cells(0)[1].Text, want)
 		expect.Len(t, uitest.All[*xwidget.StatTile](d.Page()), 0, "a tile opens the stays behind it")

@@ -148,7 +148,7 @@ func TestAnOfferIsPausedClosedAndOpened(t *testing.T) {
 
 func TestOnlyThoseWhoMayChangeAnOfferDo(t *testing.T) {
 	l := newLift(t)
-	desk, _ := l.show(l.Join("Anju Thomas", "RA2", core.RoleVolunteer))
+	desk, _ := l.show(l.Join("Anju Thomas", "RA2", core.RoleVolunteer|core.RoleGuardian))
 	uitest.Wants(t, desk.Page(), "A lift from Heathrow")
 	uitest.Lacks(t, desk.Page(), "Pause offer", "Close offer", "Edit offer", "Request help")
 }

@@ -15,6 +15,7 @@ import (
 	"settle.example/settle/marketplace/arrivals/support"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/payment"
+	"settle.example/settle/marketplace/privacy/visibility"
 	"settle.example/settle/marketplace/progress"
 	"settle.example/settle/marketplace/query"
 )
@@ -77,20 +78,30 @@ func New(desk ui.Desk, data Data, r ui.Route) ui.Screen {
 		return &peopleList{desk: desk, data: data, route: r}
 	}
 	s := &screen{desk: desk, data: data, route: r, view: viewCover}
-	if !r.ID.IsZero() {
-		s.view = viewPlan
-	} else if slices.ContainsFunc(views, func(c progress.Choice) bool { return c.Key == r.Get("view") }) {
+	if slices.ContainsFunc(views, func(c progress.Choice) bool { return c.Key == r.Get("view") }) {
 		s.view = r.Get("view")
+	}
+	if !r.ID.IsZero() || s.view == viewCover && !s.seesTotals() {
+		s.view = viewPlan
 	}
 	return s
 }
 
+// seesTotals is false for a host or volunteer, who comes here for a pledge of theirs.
+func (s *screen) seesTotals() bool { return visibility.Totals.OpenTo(s.desk.Me().Roles) }
+
 // Content builds the page and begins to load it.
 func (s *screen) Content() fyne.CanvasObject {
-	header := xwidget.NewPageHeader("Progress", "How each trust supports its international staff",
-		xwidget.NewIconButton(xwidget.Primary, look.IconDownload, "Create board paper", s.askForPaper))
+	var actions []fyne.CanvasObject
+	if s.seesTotals() {
+		actions = append(actions, xwidget.NewIconButton(xwidget.Primary, look.IconDownload, "Create board paper", s.askForPaper))
+	}
+	header := xwidget.NewPageHeader("Progress", "How each trust supports its international staff", actions...)
 	var options []xwidget.Option
 	for _, v := range views {
+		if v.Key == viewCover && !s.seesTotals() {
+			continue
+		}
 		if v.Key != viewGuarantees || s.desk.Me().Roles.Has(core.RoleLead|core.RoleCoordinator) {
 			options = append(options, xwidget.Option{Value: v.Key, Label: v.Label})
 		}
@@ -145,7 +156,7 @@ func (s *screen) load() {
 			return l, err
 		}
 		if l.members, err = s.data.Members(ctx); err == nil && s.needsCover() {
-			l.cover, err = l.progress.Cover(ctx, s.months())
+			l.cover, err = l.progress.CoverBeside(ctx, s.months())
 		}
 		return l, err
 	}, func(l loaded, err error) {
@@ -195,7 +206,7 @@ func (s *screen) Help() []ui.HelpSection {
 	return []ui.HelpSection{
 		{Heading: "Support", Body: "Each figure counts the people who were due that support, including any who have since left. " +
 			"A bed, pickup or buddy counts once it is arranged. Support that your scheme does not track has no row. " +
-			"Leads and coordinators see exact figures. Other members and the ordinary board paper get rounded ones. " +
+			"Leads and coordinators see exact figures. Registrars, guardians and the ordinary board paper get rounded ones. " +
 			"Other trusts’ leads cannot see wishes for a mentor. Only a trust’s own leads can count its medical support workers."},
 		{Heading: "Self-assessment", Body: "Leads can enter answers for their own organisation. " +
 			"Coordinators can enter them for any organisation. Settle keeps earlier answers to show what has changed. " +

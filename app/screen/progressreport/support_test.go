@@ -30,6 +30,7 @@ func TestAPilotOfTenAsEachRoleSeesIt(t *testing.T) {
 	}, w.Options()))
 	lead := w.Invite(coordinator, members.InvitePerson{Name: "Tom Price", Org: "RA2", Roles: core.RoleLead})
 	host := w.Invite(coordinator, members.InvitePerson{Name: "Joan Ede", Org: "RA2", Roles: core.RoleHost})
+	guardian := w.Invite(coordinator, members.InvitePerson{Name: "Gita Shah", Org: "RA2", Roles: core.RoleGuardian})
 	var first, last core.ID
 	for i := range 10 {
 		facts := core.ArrivalFacts{Org: "RA2", Group: "msw", At: core.InstantOf(w.Now.AddDate(0, 0, 1+i)), Airport: "LHR"}
@@ -75,17 +76,21 @@ func TestAPilotOfTenAsEachRoleSeesIt(t *testing.T) {
 	w.Do(lead, arrivals.TickStep{Arrival: first, Step: "img_welcome", State: core.StepDone})
 	open(coordinator, doctors)
 	uitest.Wants(t, d.Page(), "Recorded as done: 1 of 10", "For managers, not hosts")
-	open(host, doctors)
+	open(guardian, doctors)
 	uitest.Wants(t, d.Page(), "Recorded as done: fewer than 8 of about 10 arrivals")
 	uitest.Lacks(t, d.Page(), "For managers, not hosts")
 
 	open(lead, page)
 	uitest.Wants(t, d.Page(), "Mentor, if wanted", "0 of 10 recorded as registered")
 
-	open(host, page)
+	for _, r := range []ui.Route{page, doctors} {
+		open(host, r)
+		uitest.Lacks(t, d.Page(), "of about 10", "Create board paper", "You do not have access")
+	}
+	open(guardian, page)
 	uitest.Wants(t, d.Page(), "Fewer than 8 of about 10")
 	uitest.Lacks(t, d.Page(), "3 of 10", "Medical support")
-	open(host, list)
+	open(guardian, list)
 	uitest.Wants(t, d.Page(), "You do not have access")
 
 	const silent = "out of date for Royal Surrey. Nothing has been received from the leads there since 1 May 2027."
@@ -94,7 +99,7 @@ func TestAPilotOfTenAsEachRoleSeesIt(t *testing.T) {
 		uitest.Lacks(t, d.Page(), silent)
 		w.Now = w.Now.AddDate(0, 0, days)
 	}
-	for as, warned := range map[*storetest.Computer]bool{coordinator: true, lead: false, host: false} {
+	for as, warned := range map[*storetest.Computer]bool{coordinator: true, lead: false, guardian: false} {
 		open(as, ui.To(ui.PageProgress))
 		expect.Equal(t, strings.Contains(uitest.Said(d.Page()), silent), warned)
 	}

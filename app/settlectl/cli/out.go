@@ -8,7 +8,9 @@ import (
 	"strings"
 	"text/tabwriter"
 
+	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/privacy/visibility"
 	"settle.example/settle/marketplace/report"
 )
 
@@ -165,4 +167,11 @@ func PrintedRows(t *report.Table) [][]string {
 		}
 	}
 	return all
+}
+
+// SayWhichListings explains a short list of rooms or offers to someone who does not see other people's.
+func (e *Env) SayWhichListings(me command.Me) {
+	if !e.JSON && !visibility.Published.OpenTo(me.Roles) {
+		e.Say("This list only covers your own records.")
+	}
 }

@@ -107,7 +107,7 @@ func (c *AssessCmd) readAnswers(p *progress.Progress, org string) (answers []pro
 }
 
 func showAssessment(e *cli.Env, scheme *progress.Progress, org string, l progress.List) error {
-	cover, err := scheme.Cover(e.Ctx, progress.CoverMonths)
+	cover, err := scheme.CoverBeside(e.Ctx, progress.CoverMonths)
 	if err != nil {
 		return err
 	}

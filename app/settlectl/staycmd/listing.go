@@ -27,7 +27,7 @@ type ListingCmd struct {
 	Instant   listingInstantCmd   `cmd:"" help:"Choose which requests are accepted automatically."`
 	Moved     listingMovedCmd     `cmd:"" help:"Record that the address a room already has is another home, which needs its own visit and safety checks."`
 	Reconfirm listingReconfirmCmd `cmd:"" help:"Confirm that a listing is still correct."`
-	Claim     listingClaimCmd     `cmd:"" help:"Become the host of an imported room."`
+	Claim     listingClaimCmd     `cmd:"" help:"Become the host of a room that a lead has put in your name."`
 	AddHost   listingAddHostCmd   `cmd:"" help:"Add the host of an emailed offer that a lead has saved."`
 	Owner     listingOwnerCmd     `cmd:"" help:"Record the owner of a room that is managed by recruitment leads."`
 	Live      listingLiveCmd      `cmd:"" help:"Publish a listing so that leads can find the room."`

@@ -96,9 +96,7 @@ func TestOtherRoomsAreAskedForInstead(t *testing.T) {
 	expect.Equal(t, []any{d.Routes[0].Page, d.Routes[0].ID, d.Routes[0].Get("arrive")}, []any{ui.PageRoom, nearest, "2027-02-09"})
 
 	hostsDesk, hostsConflict := c.Desk(c.host), c.read(c.host)
-	hostsRows := hostsConflict.Rooms(hostsDesk, 1)
-	expect.Len(t, hostsRows, 1)
-	uitest.Lacks(t, hostsRows[0], "Request room")
+	expect.Len(t, hostsConflict.Rooms(hostsDesk, 1), 0)
 	expect.Equal(t, hostsConflict.Guest(hostsDesk.Person), false)
 	expect.Contains(t, hostsConflict.Todo(false), "The guest’s lead needs to request another room for Ngozi")
 

@@ -14,7 +14,7 @@ import (
 // OutlookMonths is how many months an [Outlook] covers, including the present one.
 const OutlookMonths = 6
 
-// OutlookSource is the store. Any member can ask it.
+// OutlookSource is the store.
 type OutlookSource interface {
 	BedShortages(ctx context.Context) (Outlook, error)
 }
@@ -65,7 +65,7 @@ func (g *HospitalGroup) Name() string {
 	return plural.And(g.Hospitals)
 }
 
-// Public returns what any member may know: the months, hospitals and trusts, with no people, counts or days.
+// Public returns what members other than leads may know: the months, hospitals and trusts, with no people, counts or days.
 func (o *Outlook) Public() Outlook {
 	public := Outlook{Unlocated: People{Orgs: o.Unlocated.Orgs}, Partial: true}
 	for _, month := range o.Months {

@@ -5,22 +5,24 @@ package visibility
 
 import "settle.example/settle/marketplace/core"
 
-// Topic is a kind of record that not every member may see in full. Published listings, the directory, members' names and
-// roles, the rent cap and a trust's own statements have none, because everyone sees them.
+// Topic is a kind of record that not every member may see in full. The directory, members' names and roles, the rent
+// cap and a trust's own statements have none, because everyone sees them.
 type Topic uint8
 
 // The topics.
 const (
-	Listings Topic = iota // rooms and offers that are paused, suspended, expired or closed
-	Drafts                // listings that have never been published
-	Stays                 // bookings, calendars and who pays
-	Arrivals              // with their journeys and packs
-	Matches               // with volunteers' limits and days away
-	Planning              // who needs a bed, forecasts, and rooms in the wrong rental area
-	Figures               // totals that are small enough to identify someone
-	Access                // invitations, and who made a change that was not applied
-	Areas                 // nights by rental area, where a new row can show where a guest has moved to
-	LastSeen              // when computers last connected, which can show who a guest's new host is
+	Listings  Topic = iota // rooms and offers that are paused, suspended, expired or closed
+	Drafts                 // listings that have never been published
+	Stays                  // bookings, calendars and who pays
+	Arrivals               // with their journeys and packs
+	Matches                // with volunteers' limits and days away
+	Planning               // who needs a bed, forecasts, and rooms in the wrong rental area
+	Figures                // totals that are small enough to identify someone
+	Access                 // invitations, and who made a change that was not applied
+	Areas                  // nights by rental area, where a new row can show where a guest has moved to
+	LastSeen               // when computers last connected, which can show who a guest's new host is
+	Published              // other people's published listings, whose changes can date a guest's move
+	Totals                 // the scheme's figures, of any size
 )
 
 const leads = core.RoleLead | core.RoleCoordinator
@@ -40,6 +42,9 @@ var rules = [...]struct {
 	Access:   {leads | core.RoleRegistrar, "Only a Settle registrar (who manages access), a recruitment lead or a coordinator can see this."},
 	Areas:    {leads, "Only a recruitment lead or a coordinator can see nights by rental area. Group the figures in another way."},
 	LastSeen: {leads | core.RoleRegistrar, "You can only see when your own computers and always-on computers last connected."},
+
+	Published: {core.FullRoles, "You can only see your own rooms and offers of help, and any that are arranged for the people you give pastoral support to."},
+	Totals:    {core.FullRoles, "Hosts and volunteers cannot see the scheme’s figures. Ask a recruitment lead or a coordinator."},
 }
 
 // Roles returns the roles that see everyone's records of the topic.

@@ -110,15 +110,15 @@ func (p peopleData) Invitation(ctx context.Context, c members.InvitePerson, at [
 	if err != nil {
 		return people.Invitation{}, err
 	}
-	shared, err := p.SharedFolder(ctx)
-	if err != nil {
-		return people.Invitation{}, err
-	}
-	records := len(nodes) == 0 || len(addresses) == 0 || shared.Path != "" // a PC may be switched off, or behind a firewall
+	noNode := len(nodes) == 0 || len(addresses) == 0 // a PC may be switched off, or behind a firewall
 	return people.Invitation{
-		HasRecords: records,
+		NoNode: noNode,
 		Save: func(ctx context.Context, path, note string, progress func(done, total int)) error {
-			file := replication.InvitationFile{Note: note, Records: records || note != "", Progress: progress}
+			shared, err := p.SharedFolder(ctx) // it may have been chosen since
+			if err != nil {
+				return err
+			}
+			file := replication.InvitationFile{Note: note, Records: noNode && shared.Path == "" || note != "", Progress: progress}
 			return file.Save(ctx, p.Store, path, i)
 		},
 		Grouped: identity.GroupCode(code),
@@ -140,8 +140,12 @@ func (p peopleData) InviteMany(ctx context.Context, people []members.KnownMember
 	if err != nil {
 		return "", err
 	}
+	shared, err := p.SharedFolder(ctx)
+	if err != nil {
+		return "", err
+	}
 	until := core.InstantOf(today.Time().AddDate(0, 0, invite.MailMergeDays))
-	job := invite.MailMerge{People: people, Path: path, Until: until, Addresses: addresses, Progress: progress}
+	job := invite.MailMerge{People: people, Path: path, Until: until, Addresses: addresses, HasFolder: shared.Path != "", Progress: progress}
 	n, err := job.Run(ctx, p.Store)
 	if err != nil && n == 0 {
 		return "", err

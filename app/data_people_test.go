@@ -180,3 +180,22 @@ func TestTheNoteForITIsAllThatTheComputerNeeds(t *testing.T) {
 	show(ui.AlwaysOnComputer())
 	uitest.Wants(t, d.Page(), "Use for calendars and emails")
 }
+
+func TestAnInvitationHasNoRecordsOnceThereIsASharedFolder(t *testing.T) {
+	_, source := alone(t)
+	i, err := peopleData{source}.Invitation(t.Context(), members.InvitePerson{Name: "Grace Okoro", Org: "RA2", Roles: core.RoleLead}, nil)
+	expect.NoError(t, err)
+	saved := func() replication.Invitation {
+		path := filepath.Join(t.TempDir(), "Grace.settle")
+		expect.NoError(t, i.Save(t.Context(), path, "", nil))
+		read, err := replication.ReadInvitation(path)
+		expect.NoError(t, err)
+		return read
+	}
+	expect.Equal(t, saved().HasRecords(), true)
+	shared := t.TempDir()
+	_, err = source.UseFolder(t.Context(), shared, false)
+	expect.NoError(t, err)
+	expect.Equal(t, saved().HasRecords(), false)
+	expect.Equal(t, saved().Folder(), filepath.Base(shared))
+}

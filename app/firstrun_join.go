@@ -1,6 +1,7 @@
 package app
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"path/filepath"
@@ -88,14 +89,25 @@ func (a *App) wait(start opened) {
 			a.work.Start(a.joined)
 			return
 		}
+		progress := a.withFolder(joiningOf(st, now))
 		a.work.Deliver(func() {
 			if a.waiting != nil {
-				a.waiting.Show(joiningOf(st, now))
+				a.waiting.Show(progress)
 			}
 		})
 	})
 	a.connection.watch()
 	a.painted()
+}
+
+// withFolder adds the state of the shared folder. If that cannot be read, the next poll tries again.
+func (a *App) withFolder(j firstrun.Joining) firstrun.Joining {
+	now, _ := data{Store: a.store}.SharedFolder(context.Background())
+	j.AskedFolder, j.Problem = now.Asked, cmp.Or(now.Problem, j.Problem)
+	if now.Path != "" {
+		j.Folder = filepath.Base(now.Path)
+	}
+	return j
 }
 
 func (a *App) waits() (bool, error) {
@@ -181,6 +193,13 @@ func (f *firstRun) SaveBundle(ctx context.Context, folder string, progress func(
 // AddAddress adds where the system can be reached.
 func (f *firstRun) AddAddress(_ context.Context, address string) error {
 	return f.a.connection.add(address)
+}
+
+// UseFolder leaves this computer's first file in the shared folder.
+func (f *firstRun) UseFolder(ctx context.Context, path string) error {
+	_, err := data{Store: f.a.store}.UseFolder(ctx, path, false)
+	f.a.connection.requestPoll()
+	return err
 }
 
 // StopJoining deletes the store's files, and nothing else in the folder.

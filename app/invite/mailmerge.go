@@ -45,6 +45,7 @@ type MailMerge struct {
 	Path      string // of a new file
 	Until     core.Instant
 	Addresses []identity.Address
+	HasFolder bool                // the scheme shares through a folder, which a code cannot use
 	Progress  func(done, all int) // may be nil
 }
 
@@ -123,8 +124,13 @@ func (j MailMerge) Summary(n int) string {
 	if n == 0 {
 		return "Nobody needs an invitation. Everyone who has an email address and can be invited has already joined or been invited."
 	}
-	return "Saved " + plural.Count(n, "invitation", "invitations") + " in " + j.Path + ". Keep this file private and delete it after " +
+	said := "Saved " + plural.Count(n, "invitation", "invitations") + " in " + j.Path + ". Keep this file private and delete it after " +
 		"your mail merge. Until " + j.Until.Date().Long() + ", anyone who has a person’s code can join as that person."
+	if j.HasFolder {
+		said += " A code needs a network connection to a colleague’s computer. To join through the shared folder, a person needs " +
+			"an invitation file instead. Invite them separately."
+	}
+	return said
 }
 
 func uninvited(ctx context.Context, store Store, people []members.KnownMember) ([]members.KnownMember, error) {

@@ -69,9 +69,12 @@ func folderName(path string) string {
 	return fmt.Sprintf("%.200s", strings.Join(words, " "))
 }
 
+// Folder returns the name of the shared folder that the sender uses, or "".
+func (i Invitation) Folder() string { return labelled(i.Text, folderLabel) }
+
 // askForFolder notes that the person who sent an invitation uses a shared folder.
 func (i Invitation) askForFolder(ctx context.Context, store *sqlite.Store) error {
-	name := labelled(i.Text, folderLabel)
+	name := i.Folder()
 	if chosen, err := SharedFolder(store, nil).Path(ctx); err != nil || chosen != "" || name == "" {
 		return err
 	}

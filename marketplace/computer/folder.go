@@ -16,6 +16,13 @@ const (
 		"Their computer may then never lock, and can still show the records that it already has."
 )
 
+// WaitsForInviter is for someone who is joining through a shared folder. Only that computer can open their first file.
+const WaitsForInviter = "You will join once the person who invited you opens Settle on the computer that made your invitation. " +
+	"If they have, and nothing happens within an hour, ask them whether it has expired or been withdrawn."
+
+// InviterMustOpen is for the person who invites them.
+const InviterMustOpen = "After they have chosen the folder, open Settle on this computer. They cannot join until you do."
+
 // Local settings of the shared folder. Each is empty if it does not apply.
 const (
 	SettingFolder        = "sharing.folder"         // its path

@@ -63,6 +63,7 @@ type Report struct {
 	Readers  int    // other members' computers with a file that opens here
 	Unopened int    // files that were written before their writers knew this computer
 	Skipped  int    // damaged or oversized files
+	Joining  bool   // this computer has not been admitted yet
 	CaughtUp bool   // this computer holds all that a reader did
 	Problem  string // what somebody should check, in sentences
 	Failed   bool   // the problem stops changes from getting through

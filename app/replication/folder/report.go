@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"settle.example/settle/internal/plural"
+	"settle.example/settle/marketplace/computer"
 	"settle.example/settle/marketplace/core"
 )
 
@@ -63,6 +64,7 @@ func failure(dir string, cause error, sentence string) error {
 func (p *pass) report(failed error) Report {
 	readers := p.readerFiles()
 	r := Report{Path: p.Dir, Readers: len(readers), Unopened: p.count(notForUs), Skipped: p.count(damaged) + p.count(oversized)}
+	r.Joining = failed == nil && p.here.joining()
 	r.CaughtUp = failed == nil && p.isCaughtUp()
 	r.Problem = p.obstacle(failed)
 	r.Failed = r.Problem != ""
@@ -138,6 +140,8 @@ func (p *pass) warning(readers []*file) string {
 // Company says who else uses the folder, and what to do if nobody does.
 func (r Report) Company() string {
 	switch {
+	case r.Joining:
+		return computer.WaitsForInviter
 	case r.Readers > 0:
 		return plural.Count(r.Readers, "other computer uses", "other computers use") + " this folder."
 	case r.Unopened > 0:

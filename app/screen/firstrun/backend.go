@@ -34,6 +34,8 @@ type Backend interface {
 	ReadBundle(ctx context.Context, file string, progress func(done, total int)) (sentence string, err error)
 	SaveBundle(ctx context.Context, folder string, progress func(done, total int)) (sentence string, err error)
 	AddAddress(ctx context.Context, address string) error
+	// UseFolder asks to join through a shared folder.
+	UseFolder(ctx context.Context, path string) error
 	// StopJoining deletes what joining created.
 	StopJoining(ctx context.Context) error
 	// Folder returns where the data is or will be.

@@ -116,3 +116,5 @@ func (b *backend) StopJoining(context.Context) error {
 	b.stopped++
 	return b.err
 }
+
+func (b *backend) UseFolder(context.Context, string) error { return b.err }

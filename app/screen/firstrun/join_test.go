@@ -175,3 +175,12 @@ func TestACodeThatNamesNobodyJoinsAtOnce(t *testing.T) {
 		t.Fatalf("joined %d, opened %d", b.joined, b.opened)
 	}
 }
+
+func TestSomeoneWhoJoinsThroughAFolderIsToldWhatTheyWaitFor(t *testing.T) {
+	w, page := waiting(t, &backend{})
+	uitest.Lacks(t, w.Content(), "Choose the shared folder")
+	page.Show(firstrun.Joining{AskedFolder: "Surrey rooms"})
+	uitest.Wants(t, w.Content(), "Choose the shared folder called “Surrey rooms”")
+	page.Show(firstrun.Joining{Folder: "Surrey rooms"})
+	uitest.Wants(t, w.Content(), "once the person who invited you opens Settle", "Choose another folder")
+}

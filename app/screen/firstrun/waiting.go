@@ -10,6 +10,7 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/plural"
+	"settle.example/settle/marketplace/computer"
 	"settle.example/settle/marketplace/core"
 )
 
@@ -20,19 +21,25 @@ type Joining struct {
 	Lacks   int    // entries still to fetch from them
 	Problem string // what blocks joining, or ""
 	Digits  string // that this computer's id begins with
+
+	AskedFolder string // the name of the shared folder in the invitation, until one is chosen
+	Folder      string // the name of the chosen one
 }
 
 // Waiting is shown from joining until admission.
 type Waiting struct {
-	p       *page
-	about   Invitation
-	now     *xwidget.Text
-	next    *xwidget.Text
-	panel   *xwidget.ProgressPanel
-	problem *fyne.Container
-	result  *fyne.Container // the last bundle's result
-	shown   string
-	adding  ui.Latest
+	p         *page
+	about     Invitation
+	now       *xwidget.Text
+	next      *xwidget.Text
+	panel     *xwidget.ProgressPanel
+	problem   *fyne.Container
+	result    *fyne.Container // the last job's result
+	folder    *xwidget.Button
+	folderRow *fyne.Container
+	last      Joining
+	shown     string
+	adding    ui.Latest
 
 	stopping bool // so the records are being deleted, or have been
 }
@@ -61,8 +68,10 @@ func (w *Waiting) build() {
 	w.problem.Hide()
 	w.result.Hide()
 	w.shown, w.stopping = "", false
+	w.folder = xwidget.NewButton(xwidget.Primary, "", w.chooseFolder)
+	w.folderRow = xwidget.Row(0, w.folder)
 	title := "Joining " + w.about.name()
-	hello := "Settle is connecting to your colleagues’ computers to download the shared records. " +
+	hello := "Settle needs to download the shared records from your colleagues’ computers. " +
 		"If you close Settle, the download will continue the next time you open it."
 	if w.about.Person != "" {
 		hello = "Welcome, " + w.about.Person + ". " + hello
@@ -75,23 +84,31 @@ func (w *Waiting) build() {
 	w.p.put(look.ReadableWidth,
 		xwidget.NewTitle(title),
 		xwidget.NewText(xwidget.Muted, hello),
-		xwidget.NewCard(xwidget.VBox(look.Space16, w.now, w.panel, w.next, w.problem)),
+		xwidget.NewCard(xwidget.VBox(look.Space16, w.now, w.panel, w.next, w.problem, w.result, w.folderRow)),
 		xwidget.NewTitledCard("If Settle cannot connect", xwidget.VBox(look.Space16,
 			xwidget.NewText(xwidget.Body, "Ask your registrar for a transfer file, which lets you get the records without "+
 				"a network. Import the file or drag it onto this window. "+
 				"Your registrar may need a transfer file from you first. "+
 				"If you are sent a new invitation, select “Stop joining” below and start again."),
-			w.result,
 			xwidget.Flow(look.Space16, xwidget.NewIconButton(xwidget.Secondary, look.IconUpload, "Import a transfer file", w.choose),
 				xwidget.NewIconButton(xwidget.Secondary, look.IconDownload, "Save a transfer file", w.save)),
 			field, xwidget.Row(0, xwidget.NewButton(xwidget.Secondary, "Add address", add)))),
 		xwidget.Flow(look.Space16, xwidget.NewButton(xwidget.Secondary, "Close and continue later", w.p.window.Close),
 			xwidget.NewButton(xwidget.Secondary, "Stop joining", w.stop)))
-	w.Show(Joining{})
+	w.Show(w.last)
 }
 
 // Show updates the progress.
 func (w *Waiting) Show(j Joining) {
+	w.last = j
+	w.folderRow.Hidden = j.AskedFolder+j.Folder == ""
+	if j.Folder == "" {
+		w.folder.Kind = xwidget.Primary
+		w.folder.SetText("Choose the shared folder")
+	} else {
+		w.folder.Kind = xwidget.Secondary
+		w.folder.SetText("Choose another folder")
+	}
 	now, next := w.words(j)
 	if j.Digits != "" {
 		next += " Your registrar may ask for this computer’s ID, which starts with " + j.Digits + "."
@@ -121,6 +138,11 @@ func (w *Waiting) words(j Joining) (now, next string) {
 			plural.Count(j.Entries+j.Lacks, "change", "changes") + " received."
 	case j.Linked > 0:
 		return "Connected to " + name + ".", "Your invitation is being checked."
+	case j.Folder != "":
+		return "Waiting for a reply in the folder “" + j.Folder + "”.", computer.WaitsForInviter
+	case j.AskedFolder != "":
+		return "Choose the shared folder called “" + j.AskedFolder + "”.", "If it is not on this computer yet, open it in Teams or " +
+			"SharePoint and select Sync. If you cannot find it, ask the person who invited you."
 	case len(w.about.Addresses) > 0:
 		return "Connecting to " + name + "…", "Settle is trying to connect to " + strings.Join(w.about.Addresses, ", ") + "."
 	case w.about.NoDiscovery:
@@ -128,6 +150,14 @@ func (w *Waiting) words(j Joining) (now, next string) {
 			"Ask your registrar for an address or a transfer file."
 	}
 	return "Connecting to " + name + "…", "Settle is searching the local network."
+}
+
+func (w *Waiting) chooseFolder() {
+	ui.ChooseFolder(w.p.window, w.p.work, "Choose the shared folder", func(path string) {
+		w.long("Checking the folder", func(ctx context.Context, _ func(int, int)) (string, error) {
+			return "Settle has saved your request to join.", w.p.backend.UseFolder(ctx, path)
+		})
+	})
 }
 
 func (w *Waiting) choose() {
@@ -200,7 +230,7 @@ func (w *Waiting) add(address *xwidget.TextField, field *xwidget.Field) {
 			}
 			address.SetText("")
 			w.about.Addresses = append(w.about.Addresses, typed)
-			w.Show(Joining{})
+			w.Show(w.last)
 		})
 }
 

@@ -53,9 +53,9 @@ type Invitation struct {
 	Grouped string // the code in lines and groups, to read out and to type
 	// Save writes the one file to send, with a note at the top.
 	Save func(ctx context.Context, path, note string, progress func(done, total int)) error
-	// HasRecords says that Save includes the shared records. With a note it always does, because a new always-on
-	// computer may be replacing the only one that could be reached.
-	HasRecords bool
+	// NoNode says that no always-on computer can be reached, so Save includes the shared records unless there is a shared
+	// folder. With a note it always does, because a new always-on computer may be replacing the only one that could be reached.
+	NoNode bool
 	// Bundle saves a bundle that lets whoever has the invitation join without a network, and returns a sentence on what
 	// is in it.
 	Bundle func(ctx context.Context, path string, progress func(done, total int)) (string, error)

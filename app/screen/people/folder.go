@@ -12,22 +12,30 @@ import (
 	"settle.example/settle/marketplace/computer"
 )
 
-// adviseOnFolder adds to an invitation's dialog. It offers a shared folder, or says to give the person access to it.
-func (s *screen) adviseOnFolder(content *fyne.Container, name string) {
+// adviseOnFolder adds to an invitation's dialog. It says how the person joins through the shared folder, or offers one if
+// the file would have to carry the records.
+func (s *screen) adviseOnFolder(content *fyne.Container, name string, noNode bool) {
 	advice := xwidget.VBox(look.Space8)
 	content.Add(advice)
 	var load func()
 	load = func() {
 		ui.Load(s.desk.Work(), new(ui.Latest), s.data.SharedFolder, func(now forms.FolderState, _ error) {
-			advice.Objects = []fyne.CanvasObject{
-				xwidget.NewText(xwidget.Body, "Laptops at different trusts usually cannot connect to each other. "+
-					"To share changes automatically, choose a shared folder before you save the invitation."),
-				xwidget.Row(0, xwidget.NewButton(xwidget.Secondary, forms.FolderLabel, func() { forms.AskForFolder(s.desk, s.data, load) })),
+			switch {
+			case now.Path != "":
+				advice.Objects = []fyne.CanvasObject{
+					xwidget.NewText(xwidget.Strong, "Give "+name+" permission to edit the shared folder “"+filepath.Base(now.Path)+
+						"”. Settle will ask them to choose it."),
+					xwidget.NewText(xwidget.Body, computer.InviterMustOpen),
+				}
+			case noNode:
+				advice.Objects = []fyne.CanvasObject{
+					xwidget.NewText(xwidget.Muted, recordsWarning),
+					xwidget.NewText(xwidget.Body, "Laptops at different trusts usually cannot connect to each other. "+
+						"To share changes automatically, choose a shared folder before you save the invitation."),
+					xwidget.Row(0, xwidget.NewButton(xwidget.Secondary, forms.FolderLabel, func() { forms.AskForFolder(s.desk, s.data, load) })),
+				}
 			}
-			if now.Path != "" {
-				advice.Objects = []fyne.CanvasObject{xwidget.NewText(xwidget.Strong, "Give "+name+" permission to edit the shared "+
-					"folder “"+filepath.Base(now.Path)+"”. Settle will ask them to choose it.")}
-			}
+			advice.Hidden = len(advice.Objects) == 0
 			content.Refresh()
 		})
 	}

@@ -139,7 +139,7 @@ func (s *screen) askToInvite(r *query.MemberRow, n safety.CopyNotice) {
 	ui.ActForm{
 		Content: content, Box: v.box, Fields: v.fields(),
 		Title: title, Verb: "Invite", Cancel: "Cancel", Body: "This creates an invitation for " + nameOf(*r) + " to use on the computer. " +
-			"Their roles will stay the same. The invitation will work even if your computer is switched off.",
+			"Their roles will stay the same.",
 		Run: func(done func(command.Receipt), failed func(error)) {
 			until, at, ok := v.read()
 			if !ok {
@@ -286,10 +286,7 @@ func (s *screen) showInvitation(i Invitation, name string, until core.Instant, a
 	if advice != "" {
 		content.Add(xwidget.NewInsetText(advice))
 	}
-	if i.HasRecords {
-		content.Add(xwidget.NewText(xwidget.Muted, recordsWarning))
-		s.adviseOnFolder(content, name)
-	}
+	s.adviseOnFolder(content, name, i.NoNode)
 	said := xwidget.NewText(xwidget.Strong, "")
 	said.Hidden = true
 	say := func(words string) {

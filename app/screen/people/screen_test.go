@@ -74,7 +74,7 @@ func (s *source) Invitation(ctx context.Context, c members.InvitePerson, at []st
 		return people.Invitation{}, err
 	}
 	code, err := s.invitation.Code()
-	return people.Invitation{Grouped: identity.GroupCode(code), HasRecords: len(at) == 0, Save: s.save, Bundle: s.bundle}, err
+	return people.Invitation{Grouped: identity.GroupCode(code), NoNode: len(at) == 0, Save: s.save, Bundle: s.bundle}, err
 }
 
 func (s *source) save(_ context.Context, path, _ string, _ func(int, int)) error {

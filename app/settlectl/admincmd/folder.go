@@ -148,13 +148,15 @@ func printPass(e *cli.Env, s *sqlite.Store, report folder.Report, out syncOut, b
 		if out.InStep {
 			p.Printf("It is up to date with %s over the network.\n", plural.Of(out.Peers, "other computer"))
 		}
-		if !report.Failed {
+		if report.Joining && !report.Failed {
+			p.Printf("%s\n", report.Company())
+		} else if !report.Failed {
 			p.Printf("Settle has saved a file in the shared folder. %s\n", cmp.Or(standing.Reached(), report.Company()))
 		}
 	}); err != nil {
 		return err
 	}
-	if !report.Failed {
+	if !report.Failed && !report.Joining {
 		e.Warn(standing.Advice())
 	}
 	return sayProblems(e, report)

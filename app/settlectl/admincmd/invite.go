@@ -13,6 +13,7 @@ import (
 	"settle.example/settle/app/savefile"
 	"settle.example/settle/app/settlectl/cli"
 	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/computer"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/safety"
@@ -56,7 +57,7 @@ func (c *InviteCmd) Run(e *cli.Env) error {
 		if c.Days > 0 {
 			command.Until = core.InstantOf(e.Time().AddDate(0, 0, c.Days))
 		}
-		err := c.allowForFolder(e, s)
+		byFolder, err := c.joinsByFolder(e, s)
 		if err != nil {
 			return err
 		}
@@ -102,8 +103,8 @@ func (c *InviteCmd) Run(e *cli.Env) error {
 		}
 		// The invitation is already in the log, so print its code even if the file fails.
 		var unwritten error
-		if c.Records {
-			unwritten = replication.InvitationFile{Records: true}.Save(e.Ctx, s, c.Out, i)
+		if c.Records || byFolder {
+			unwritten = replication.InvitationFile{Records: c.Records}.Save(e.Ctx, s, c.Out, i)
 		} else {
 			unwritten = identity.WriteInvitation(c.Out, i)
 		}
@@ -111,26 +112,27 @@ func (c *InviteCmd) Run(e *cli.Env) error {
 			out.File = ""
 			e.Say("The file %s could not be saved because %s. Give the person the invitation code instead.", cli.OneLine(c.Out), writeFailure(unwritten))
 		}
-		if err := e.Answer(out, func(p *cli.Paper) { c.show(p, &out, command.Until) }); err != nil || unwritten == nil {
+		if err := e.Answer(out, func(p *cli.Paper) { c.show(p, &out, command.Until, byFolder) }); err != nil || unwritten == nil {
 			return err
 		}
 		return cli.ErrPartial
 	})
 }
 
-// allowForFolder includes the records if the person will share through a folder, since they then have nobody to call.
-func (c *InviteCmd) allowForFolder(e *cli.Env, s *sqlite.Store) error {
+// joinsByFolder reports whether the person will share through a folder, which their file must then name.
+func (c *InviteCmd) joinsByFolder(e *cli.Env, s *sqlite.Store) (bool, error) {
 	shared := replication.SharedFolder(s, nil)
 	if path, err := shared.Path(e.Ctx); err != nil || path == "" {
-		return err
+		return false, err
 	}
 	if err := savefile.RefuseInvitation(e.Ctx, s, c.Out); err != nil || len(c.Address) > 0 {
-		return err
+		return false, err
 	}
-	c.Records = true
-	e.Say("Give this person permission to edit the shared folder. The invitation file includes members’ names, listings " +
-		"and booking dates, so only send it to a work email address.")
-	return nil
+	e.Say("Give this person permission to edit the shared folder.")
+	if c.Records {
+		e.Say("The invitation file includes members’ names, listings and booking dates, so only send it to a work email address.")
+	}
+	return true, nil
 }
 
 // warnStillLost warns that a new invitation does not restore trust in a lost computer.
@@ -214,7 +216,7 @@ func (c *InviteCmd) addresses(e *cli.Env, s *sqlite.Store) ([]identity.Address, 
 }
 
 // show tells people what to do with it.
-func (c *InviteCmd) show(p *cli.Paper, out *invitationOut, until core.Instant) {
+func (c *InviteCmd) show(p *cli.Paper, out *invitationOut, until core.Instant, byFolder bool) {
 	once := "The invitation can only be used once."
 	if !until.IsZero() {
 		once = "The invitation can only be used once. It expires on " + until.String() + "."
@@ -228,7 +230,12 @@ func (c *InviteCmd) show(p *cli.Paper, out *invitationOut, until core.Instant) {
 			"person. %s\n\n", cli.OneLine(out.Name), once)
 	}
 	p.Printf("%s\n", identity.GroupCode(out.Code))
-	if len(out.Addresses) == 0 && !c.Records {
+	switch {
+	case c.Records:
+	case byFolder:
+		p.Printf("\nTo join through the shared folder, they need the file and not the code. %s If you do not use the window, "+
+			"run settlectl sync --once.\n", computer.InviterMustOpen)
+	case len(out.Addresses) == 0:
 		p.Printf("\nThis invitation does not include a network address. The person can join over the local network or by using a " +
 			"transfer file. To add an address, invite them again with --address.\n")
 	}

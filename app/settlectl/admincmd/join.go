@@ -50,10 +50,10 @@ func (c *JoinCmd) Run(e *cli.Env) error {
 	if s.Kept() != "" {
 		e.Say("%s", setup.KeptAside(cli.OneLine(s.Kept())))
 	}
-	if invitation.HasRecords() { // it has joined already, and there may be nobody to reach
+	if invitation.HasRecords() || invitation.Folder() != "" { // there may be nobody to reach
 		c.Timeout = min(c.Timeout, 5*time.Second)
 	}
-	return errors.Join(c.finish(e, s), s.Close())
+	return errors.Join(c.finish(e, s, invitation.Folder() != ""), s.Close())
 }
 
 // invitationOf reads a file of that name, or a code.
@@ -69,7 +69,7 @@ func invitationOf(text string) (replication.Invitation, error) {
 	return replication.ParseInvitation(text)
 }
 
-func (c *JoinCmd) finish(e *cli.Env, s *sqlite.Store) error {
+func (c *JoinCmd) finish(e *cli.Env, s *sqlite.Store, byFolder bool) error {
 	o, err := c.options(e, command.Me{})
 	if err != nil {
 		return err
@@ -82,15 +82,21 @@ func (c *JoinCmd) finish(e *cli.Env, s *sqlite.Store) error {
 	if err != nil {
 		return err
 	}
+	// Choosing the folder is the usual next step, and not a failure.
+	byFolder = byFolder && status.Trouble == replication.TroubleNone
 	if waits {
 		sentence := notInStep(status)
 		if status.Trouble == replication.TroubleUsed {
 			e.Say("%s When you get a new invitation, run settlectl join again.", sentence)
 			return cli.ErrReported
 		}
-		e.Say("%s Your invitation has been saved. To try again, run settlectl sync --once. "+
-			"To keep trying automatically, run settlectl node. If there is no network, use settlectl bundle to join with a "+
-			"transfer file.", sentence)
+		if byFolder {
+			e.Say("Your invitation has been saved, but this computer has not joined yet. First choose the shared folder.")
+		} else {
+			e.Say("%s Your invitation has been saved. To try again, run settlectl sync --once. "+
+				"To keep trying automatically, run settlectl node. If there is no network, use settlectl bundle to join with a "+
+				"transfer file.", sentence)
+		}
 		if c.contactFlags != (contactFlags{}) {
 			e.Say("Your contact details have not been saved. When this computer has joined, enter them with settlectl member contact.")
 		}
@@ -126,7 +132,7 @@ func (c *JoinCmd) finish(e *cli.Env, s *sqlite.Store) error {
 		if !waits {
 			p.Printf("This computer has joined %s. It is set up for %s.\n", cli.OneLine(me.System), cli.OneLine(me.Name))
 		}
-	}); err != nil || !waits {
+	}); err != nil || !waits || byFolder && c.contactFlags == (contactFlags{}) {
 		return err
 	}
 	return cli.ErrReported

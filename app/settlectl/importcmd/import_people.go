@@ -48,6 +48,11 @@ func (c *PeopleCmd) invite(e *cli.Env, s *sqlite.Store, p *intake.Plan, a *impor
 	if job.Addresses, err = replication.NodeAddresses(e.Ctx, s, e.Time()); err != nil {
 		return err
 	}
+	shared, err := replication.SharedFolder(s, nil).Path(e.Ctx)
+	if err != nil {
+		return err
+	}
+	job.HasFolder = shared != ""
 	notice, err := safety.Read(e.Ctx, s, safety.CopyNoticeForList, job.People)
 	if err != nil {
 		return err

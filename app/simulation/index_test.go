@@ -43,6 +43,7 @@ func (index) Listed(command.SafetyKey) ([]*core.Entry, error)    { return nil, n
 func (index) ListedSince(command.SafetyList, core.Instant) ([]*core.Entry, error) {
 	return nil, nil
 }
+func (index) IsPartial() bool                    { return false }
 func (index) EndedForSafety() ([]core.ID, error) { return nil, nil }
 func (index) Cache() (*sync.Map, error)          { return &sync.Map{}, nil }
 func (index) Safeguards() command.Safeguards     { return allClear{} }

@@ -54,11 +54,13 @@ func sidesToTell(r *core.Room, sys *core.System, b *core.Booking, writer core.Ac
 }
 
 // announce drafts what follows a command's first entry, a letter: it tells the other side, and counts as reading their
-// messages. Pairings have no page for messages, so theirs are not announced.
+// messages.
 func announce(v command.View, booking core.ID) (drafts []core.Draft, _ error) {
 	r, b, err := BookingOf(v, booking)
-	if err != nil {
-		return nil, command.UnlessMissing(err)
+	if core.CodeOf(err) == core.NotFound {
+		return announceToVolunteer(v, booking)
+	} else if err != nil {
+		return nil, err
 	}
 	unread, err := v.Index().UnreadMessages(booking)
 	if err != nil {
@@ -78,8 +80,17 @@ func announce(v command.View, booking core.ID) (drafts []core.Draft, _ error) {
 	return drafts, nil
 }
 
-// WriteLetter sends a message about a booking or pairing to its other side. The letter has no plain content. For a
-// booking, a [core.MessageSent] follows it.
+// announceToVolunteer tells nobody, because pairings have no page for messages. It says whose computer needs the letter.
+func announceToVolunteer(v command.View, pairing core.ID) ([]core.Draft, error) {
+	o, err := v.OfferOfPairing(pairing)
+	if err != nil || o.Facts.Volunteer == v.Actor().Person {
+		return nil, command.UnlessMissing(err)
+	}
+	return []core.Draft{{Fact: &core.MessageSent{Booking: pairing, To: core.SideHost, Letter: v.Next(0)}}}, nil
+}
+
+// WriteLetter sends a message about a booking or pairing to its other side. The letter has no plain content, so a
+// [core.MessageSent] follows it.
 type WriteLetter struct {
 	About core.ID // a booking or a pairing
 	Text  string

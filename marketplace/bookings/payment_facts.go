@@ -20,6 +20,9 @@ type PaymentFacts struct {
 	MergedNights map[core.ID][]core.Range // by record: the nights on the same person's other records
 	Exported     []core.RentRow           // every row that the trust has been asked to pay for their bookings
 
+	// Stated replaces those 3 on a computer that lacks other people's stays. It is by booking, and nil on any other computer.
+	Stated map[core.ID]*core.RentStated
+
 	orgOn func(code string, on core.Date) string
 }
 

@@ -18,6 +18,8 @@ type Index interface {
 	SealedIndex
 	AccessIndex
 
+	// IsPartial reports whether this computer holds only its owner's records, so that the other lookups may miss things.
+	IsPartial() bool
 	// Reference includes the workplaces that coordinators have added.
 	Reference() (*assets.Reference, error)
 	// Links returns the statements of a kind that join a record to others, oldest first.

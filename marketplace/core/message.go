@@ -2,8 +2,8 @@ package core
 
 // These statements tell hosts, volunteers and leads what they need to know about each other. No fold reads them.
 
-// MessageSent announces a letter about a booking. It is not sealed, because the node that emails the reader can open
-// neither the letter nor its subject. Readers check that its author could act for the booking.
+// MessageSent announces a letter about a booking or pairing. It is not sealed, because the node that emails the reader can
+// open neither the letter nor its subject. Readers check that its author could act for the booking.
 type MessageSent struct {
 	Booking ID   `cbor:"1,keyasint"`
 	To      Side `cbor:"2,keyasint"`

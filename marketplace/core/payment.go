@@ -116,7 +116,7 @@ const MaxRentRows = 800
 
 // RentExported is a statement of the rows in a month's list of rent owed, as it was saved for finance. A longer list
 // continues in its author's next entries. It is not sealed: everyone who exports must read all earlier lists, and its
-// amounts follow from dates, rents and terms that every computer holds anyway.
+// amounts follow from dates, rents and terms that are not sealed either.
 type RentExported struct {
 	Org      string    `cbor:"1,keyasint"`
 	Month    Date      `cbor:"2,keyasint"`           // its first day
@@ -157,13 +157,18 @@ func (RentExported) Version() uint { return 1 }
 // OwnerOrg returns the organisation whose leads may write this statement.
 func (f *RentExported) OwnerOrg() string { return f.Org }
 
-// Valid requires each row to stay within one month, and limits amounts so that no sum overflows.
+// valid requires the row to stay within one month, and limits amounts so that no sum overflows.
+func (r *RentRow) valid() bool {
+	const most = 1 << 40 // pence
+	last := r.From + Date(max(r.Nights, -r.Nights, 1)) - 1
+	return !r.Booking.IsZero() && r.From.Valid() && r.Nights >= -31 && r.Nights <= 31 && last.Time().Month() == r.From.Time().Month() &&
+		r.Week >= 0 && r.Week <= most && r.Owed >= -most && r.Owed <= most && r.Exported.Valid()
+}
+
+// Valid requires valid rows, and a part of a list for one month.
 func (f *RentExported) Valid(Date) bool {
-	const most = 1 << 40 // pence, so that no sum overflows
 	for _, r := range f.Rows {
-		last := r.From + Date(max(r.Nights, -r.Nights, 1)) - 1
-		if r.Booking.IsZero() || !r.From.Valid() || r.Nights < -31 || r.Nights > 31 || last.Time().Month() != r.From.Time().Month() ||
-			r.Week < 0 || r.Week > most || r.Owed < -most || r.Owed > most || !r.Exported.Valid() {
+		if !r.valid() {
 			return false
 		}
 	}

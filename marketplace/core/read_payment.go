@@ -23,13 +23,22 @@ func (t PaymentTerms) PayerWords() string {
 	return "the trust pays for every night"
 }
 
-// After returns the terms that are left for a stay that begins on a night. Only earlier nights count as used, and each
-// counts once, because bookings overlap until a move is recorded.
-func (t PaymentTerms) After(used []Range, from Date) PaymentTerms {
-	left := t.Nights
-	for _, nights := range JoinRanges(used) {
-		left -= max(0, int(min(nights.To, from)-nights.From))
+// NightsBefore counts each night before a day once, because bookings overlap until a move is recorded.
+func NightsBefore(all []Range, day Date) (count int) {
+	for _, nights := range JoinRanges(all) {
+		count += max(0, int(min(nights.To, day)-nights.From))
 	}
+	return count
+}
+
+// After returns the terms that are left for a stay that begins on a night. Only earlier nights count as used.
+func (t PaymentTerms) After(used []Range, from Date) PaymentTerms {
+	return t.Less(NightsBefore(used, from), from)
+}
+
+// Less is [PaymentTerms.After] for nights that have been counted.
+func (t PaymentTerms) Less(used int, from Date) PaymentTerms {
+	left := t.Nights - used
 	switch {
 	case left > 0:
 		t.Nights = left

@@ -8,6 +8,11 @@ func (s *System) Reachable(person ID) bool {
 	return p != nil && p.Present && p.Roles != 0
 }
 
+// EverHeld reports whether the person has, or once had, any of some roles.
+func (p *Person) EverHeld(roles Roles) bool {
+	return slices.ContainsFunc(p.Terms, func(t Term) bool { return t.Roles.Has(roles) })
+}
+
 // AppointedThemselves reports whether a person gave themselves the access that has describes, by changing their own
 // roles or trust. What counts is the change with which the access began, not later changes that kept it.
 func (s *System) AppointedThemselves(person ID, has func(Actor) bool) bool {

@@ -29,6 +29,7 @@ type LeadsNoted struct {
 	Readers []NoteReader `cbor:"5,keyasint,omitempty"`
 	Open    Switch       `cbor:"6,keyasint,omitzero"` // off ends the thread, and on opens it again
 	Until   Date         `cbor:"7,keyasint,omitzero"` // when the sealed part is deleted; zero is never
+	For     DeviceID     `cbor:"8,keyasint,omitzero"` // of an order: the host's or volunteer's computer that must be sent it
 }
 
 // Kind implements [Fact].

@@ -102,6 +102,8 @@ func (x memoryIndex) Searching() ([]core.ID, error) {
 	return idsWhere(x.r.arrivals, func(a *core.Arrival) bool { return len(x.r.askedFor[a.ID]) > 0 }), nil
 }
 
+func (memoryIndex) IsPartial() bool { return false }
+
 func (memoryIndex) Reference() (*assets.Reference, error) { return assets.Builtin() }
 
 func (x memoryIndex) BedsOf(guest core.ID) (all []command.PlannedBed, _ error) {

@@ -32,9 +32,10 @@ type Books struct {
 	Facts    bookings.PaymentFacts
 	Orgs     []string // the organisation and its predecessors
 	Today    core.Date
-	Exports  []*core.Entry // its statements of kind payment.exported, oldest first
-	Paid     []*core.Entry // and of kind payment.paid
-	Payees   []*core.Entry // and of kind payment.payee
+	Exports  []*core.Entry      // its statements of kind payment.exported, oldest first
+	Paid     []*core.Entry      // and of kind payment.paid
+	Payees   []*core.Entry      // and of kind payment.payee
+	Listed   []*core.RentListed // instead of those 3, on a computer that lacks the lists: see [LatestListed]
 	Bookings []Booking
 	Stays    []nights.Stay // whole, as the ledger has them
 
@@ -205,6 +206,11 @@ func (b *Books) unexported(lists []*exported, exporting core.Date, index booking
 		}
 		for _, r := range list.Rows {
 			told[accountOf(r)] = append(told[accountOf(r)], r)
+		}
+	}
+	for _, listed := range b.Listed {
+		for _, r := range listed.Rows {
+			told[accountOf(r.Row)] = append(told[accountOf(r.Row)], r.Row)
 		}
 	}
 	owed, noPayer := b.owed(index, func(m trustMonth) bool {

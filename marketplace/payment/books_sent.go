@@ -71,8 +71,12 @@ func (r sentRow) formerHost(room *core.Room, merges command.Merges) core.ID {
 	if r.sent == nil {
 		return core.ID{}
 	}
-	then := merges.Kept(room.HostAt(r.sent.clock))
-	if then == merges.Kept(room.HostPerson()) {
+	return formerHostAt(r.sent.clock, room, merges)
+}
+
+func formerHostAt(sent core.Clock, room *core.Room, merges command.Merges) core.ID {
+	then := merges.Kept(room.HostAt(sent))
+	if sent == 0 || then == merges.Kept(room.HostPerson()) {
 		return core.ID{}
 	}
 	return then
@@ -87,48 +91,29 @@ func (b *Books) HostRent(host core.ID, rooms []*core.Room, merges command.Merges
 			roomOf[booking.ID] = room
 		}
 	}
-	lists := b.unreplaced()
-	isTheirs := func(r sentRow) bool {
-		room := roomOf[r.Booking]
-		if room == nil || b.hides(r.Booking) {
+	isShown := func(booking core.ID) bool { return roomOf[booking] != nil && !b.hides(booking) }
+	isTheirs := func(booking core.ID, sent core.Clock) bool {
+		if !isShown(booking) {
 			return false
 		}
+		room := roomOf[booking]
 		hostsNow := host == room.ID || host == merges.Kept(room.HostPerson())
-		former := r.formerHost(room, merges)
+		former := formerHostAt(sent, room, merges)
 		return former == host || former.IsZero() && hostsNow
 	}
-	for _, list := range lists {
-		if list.counts {
-			all = append(all, list.amounts(isTheirs)...)
+	lists := b.unreplaced()
+	for _, listed := range append(b.listedIn(lists, isShown), b.Listed...) {
+		for _, r := range listed.Rows {
+			if isTheirs(listed.Booking, r.SentAt) {
+				all = append(all, listedAmount(listed, r))
+			}
 		}
 	}
 	unexported, _ := b.unexported(lists, everyMonth, b.index())
 	for _, row := range unexported {
-		r := sentRow{RentRow: row}
-		if isTheirs(r) {
-			all = append(all, r.amount())
+		if isTheirs(row.Booking, 0) {
+			all = append(all, sentRow{RentRow: row}.amount())
 		}
-	}
-	return all
-}
-
-// amounts returns some of a list's rows as their host sees them.
-func (l *exported) amounts(wanted func(sentRow) bool) (all Amounts) {
-	rows, owesTrust := l.history(), map[Payee]bool{}
-	for _, b := range balance(rows) {
-		owesTrust[b.Payee] = b.ToRecover > 0
-	}
-	for _, r := range rows {
-		if !wanted(r) {
-			continue
-		}
-		a := r.amount()
-		a.List = ListKey{Org: l.books.Facts.Org, Month: l.Month}
-		if a.State == Sent && owesTrust[r.payee] {
-			a.Recovery, a.Missed = true, false
-			a.On, a.Marked = 0, Step{}
-		}
-		all = append(all, a)
 	}
 	return all
 }

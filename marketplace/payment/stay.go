@@ -141,6 +141,9 @@ func (s *Stay) resolve() {
 	if len(s.guests) > 0 {
 		s.Terms = core.PaymentTerms{}
 	}
+	if s.isAwaited() {
+		return
+	}
 	s.guests = slices.Clone(s.guests) // copies of a Stay share them
 	for i := range s.guests {
 		s.findTerms(&s.guests[i])
@@ -156,6 +159,9 @@ func (s *Stay) resolve() {
 
 // PayerChanged returns when it last changed who pays the host, or zero. Naming the first payer is not a change.
 func (s Stay) PayerChanged() core.Instant {
+	if stated := s.facts.Stated[s.Booking]; stated != nil {
+		return stated.PayerChanged
+	}
 	same := func(was, now sharer) bool {
 		was.terms.When = now.terms.When
 		return was.terms == now.terms || was.terms.Payer == core.PayerUnset

@@ -46,7 +46,7 @@ func (s Stay) AsRecorded() Stay {
 			other := &elsewhere[j]
 			other.nights.From, other.empty = other.nights.From-core.Date(other.empty), 0
 		}
-		s.guests[i].elsewhere = elsewhere
+		s.guests[i].elsewhere, s.guests[i].earlier.Nights = elsewhere, s.guests[i].earlier.Booked
 	}
 	if !s.Booking.IsZero() {
 		s.resolve()

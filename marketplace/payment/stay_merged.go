@@ -31,16 +31,18 @@ func (s *Stay) countOtherRecords(g *sharer) {
 	if len(merged) == 0 || !g.isUsual || !slices.ContainsFunc(s.facts.Entries, isMerge) {
 		return
 	}
-	alone, both := *g, *g
+	alone, both := *g, slices.Clone(g.elsewhere)
 	for _, nights := range merged {
-		both.elsewhere = append(slices.Clip(both.elsewhere), otherStay{org: s.org, nights: nights})
+		both = append(both, otherStay{org: s.org, nights: nights})
 	}
-	g.terms, g.exception = s.usualTerms(&both)
+	g.earlier = s.addUp(both)
+	g.terms, g.exception = s.usualTerms(g)
 	first := s.nights.From
 	for night := max(first, g.paysFrom(first)); night < min(alone.paysFrom(first), s.nights.To); night++ {
 		if s.wasExportedFor(g, night) {
-			g.terms, g.exception = alone.terms, alone.exception
+			g.terms, g.exception, g.earlier = alone.terms, alone.exception, alone.earlier
 			g.terms.Nights = int(night-first) + 1
+			g.earlier.Nights += max(alone.terms.Nights-g.terms.Nights, 0)
 		}
 	}
 }

@@ -82,6 +82,9 @@ func (s Stay) Rows(to Reader) Rows {
 	if !s.Recorded() {
 		r.NoPayer = Row{Label: "Who pays", Value: "Not recorded yet"}
 	}
+	if s.isAwaited() {
+		r.NoPayer.Value = "Not known yet"
+	}
 	trust, guest := s.Parts()
 	if trust != (Part{}) {
 		r.Trust = s.trustRow(trust, to)

@@ -1,6 +1,7 @@
 package payment
 
 import (
+	"cmp"
 	"slices"
 
 	"settle.example/settle/marketplace/bookings"
@@ -23,6 +24,7 @@ type sharer struct {
 
 	// Paid nights are counted over all a person's rooms, so that moving does not start them again.
 	elsewhere []otherStay
+	earlier   core.EarlierNights // what those add up to
 }
 
 // otherStay is a guest's nights on another booking with the same trust. An imported stay has no booking.
@@ -39,23 +41,32 @@ var allNights = core.Range{From: core.MinDate, To: core.MaxDate}
 func (s *Stay) seat(b *Booking, bookingsOf func(core.ID) []*Booking) {
 	for _, id := range b.people() {
 		g := sharer{id: id, leaves: bookings.OwnNights(allNights, id, b.Left).To}
-		for _, other := range bookingsOf(id) {
-			if other.Booking == b.Booking || !other.usesNights() || !slices.Contains(other.people(), id) || other.isMissedFor(s.nights) {
-				continue
-			}
-			if s.facts.OrgOn(other.GuestOrg, s.nights.From) == s.facts.OrgOn(s.org, s.nights.From) {
-				paid := bookings.StayDaysOfRow(&other.BookingRow, other.Dues).Paid
-				empty := int(paid.From - nightsOf(&other.BookingRow).From)
-				g.elsewhere = append(g.elsewhere, otherStay{other.Booking, other.GuestOrg, bookings.OwnNights(paid, id, other.Left), empty})
-			}
-		}
-		for _, nights := range s.facts.ImportedNights[id] {
-			g.elsewhere = append(g.elsewhere, otherStay{org: s.org, nights: nights})
+		if s.facts.Stated == nil {
+			g.elsewhere = s.otherStays(id, bookingsOf(id))
+		} else {
+			g.earlier = s.statedFor(id)
 		}
 		if g.leaves > s.nights.From {
 			s.guests = append(s.guests, g)
 		}
 	}
+}
+
+func (s *Stay) otherStays(guest core.ID, booked []*Booking) (all []otherStay) {
+	for _, other := range booked {
+		if other.Booking == s.Booking || !other.usesNights() || !slices.Contains(other.people(), guest) || other.isMissedFor(s.nights) {
+			continue
+		}
+		if s.facts.OrgOn(other.GuestOrg, s.nights.From) == s.facts.OrgOn(s.org, s.nights.From) {
+			paid := bookings.StayDaysOfRow(&other.BookingRow, other.Dues).Paid
+			empty := int(paid.From - nightsOf(&other.BookingRow).From)
+			all = append(all, otherStay{other.Booking, other.GuestOrg, bookings.OwnNights(paid, guest, other.Left), empty})
+		}
+	}
+	for _, nights := range s.facts.ImportedNights[guest] {
+		all = append(all, otherStay{org: s.org, nights: nights})
+	}
+	return all
 }
 
 func (b *Booking) people() []core.ID {
@@ -77,6 +88,9 @@ func (b *Booking) isMissedFor(nights core.Range) bool {
 
 // findTerms gives a guest the terms that were agreed for them, or else the usual ones.
 func (s *Stay) findTerms(g *sharer) {
+	if s.facts.Stated == nil {
+		g.earlier = s.addUp(g.elsewhere)
+	}
 	agreed := s.facts.Agreed(s.Booking, g.id)
 	g.carried = agreed.First != s.Booking && agreed.Terms.Payer != core.PayerUnset
 	switch {
@@ -100,25 +114,30 @@ func (s Stay) isCarried() bool {
 	return slices.ContainsFunc(s.guests, func(g sharer) bool { return g.carried })
 }
 
-// usualTerms returns the trust's default, less the nights that the guest has already had, unless they have another payer.
-func (s *Stay) usualTerms(g *sharer) (_ core.PaymentTerms, isException bool) {
-	first, t := s.nights.From, defaultFor(s.facts, s.org, s.nights.From).Terms
+// addUp counts the nights of other stays that came before this one, and finds the first of them.
+func (s *Stay) addUp(others []otherStay) (earlier core.EarlierNights) {
 	var used []core.Range
-	for _, other := range g.elsewhere {
+	for _, other := range others {
 		used = append(used, other.nights)
-		if other.nights.Nights() <= 0 || other.nights.From >= first {
+		if other.nights.Nights() <= 0 || other.nights.From >= cmp.Or(earlier.From, s.nights.From) {
 			continue
 		}
 		// A list can go back to before the trust's first default, which must not leave the guest without a payer.
-		then := defaultFor(s.facts, other.org, other.nights.From).Terms
-		if !other.booking.IsZero() || then.Payer != core.PayerUnset {
-			first, t = other.nights.From, then
+		if !other.booking.IsZero() || defaultFor(s.facts, other.org, other.nights.From).Terms.Payer != core.PayerUnset {
+			earlier.From, earlier.Org = other.nights.From, other.org
 		}
 	}
+	earlier.Nights = core.NightsBefore(used, s.nights.From)
+	return earlier
+}
+
+// usualTerms returns the trust's default, less the nights that the guest has already had, unless they have another payer.
+func (s *Stay) usualTerms(g *sharer) (_ core.PaymentTerms, isException bool) {
+	t := defaultFor(s.facts, cmp.Or(g.earlier.Org, s.org), cmp.Or(g.earlier.From, s.nights.From)).Terms
 	if own := ownPayer(s.facts.Entries, g.id); own != core.PayerUnset && own != t.Payer {
 		return core.PaymentTerms{Payer: own, When: t.When, ViaTrust: t.ViaTrust && own == core.PayerGuest}, true
 	}
-	return t.After(used, s.nights.From), false
+	return t.Less(g.earlier.Nights, s.nights.From), false
 }
 
 func (g *sharer) paysFrom(firstNight core.Date) core.Date {

@@ -78,7 +78,7 @@ func (s Stay) Sentences() []string { return s.sentences(aboutGuest) }
 // forHost says who pays what, or that this is not known.
 func (s Stay) forHost() []string {
 	if !s.Recorded() {
-		return []string{"The trust has not yet recorded who pays the rent."}
+		return []string{s.noPayer("The trust has not yet recorded who pays the rent.")}
 	}
 	return s.sentences(aboutGuest)
 }
@@ -100,7 +100,7 @@ func (s Stay) SummaryForHost() []string { return s.summary(toHost) }
 func (s Stay) summary(v voice) []string {
 	all := s.sentences(v)
 	if !s.Recorded() {
-		all = append(all, "Nobody has recorded who pays the rent.")
+		all = append(all, s.noPayer("Nobody has recorded who pays the rent."))
 	} else if !s.Own && s.isCarried() {
 		all = append(all, "Each guest has their own arrangement.")
 	} else if !s.Own && slices.ContainsFunc(s.guests, func(g sharer) bool { return g.exception }) {

@@ -27,7 +27,7 @@ func (Guards) Duties(v command.View, changes *Changes) ([]core.Draft, error) {
 			d.stopNamesakes()
 		}
 		if changes.Members || len(changed[ListIncidents]) > 0 {
-			d.eachUnsharedIncident(d.copyForNewReaders)
+			d.eachUnsharedIncident(d.passOnIncident)
 		}
 		answered := changes.Answered
 		if changes.Members {
@@ -98,13 +98,13 @@ func (d *desk) hideIncidents(c *cover) {
 }
 
 // eachUnsharedIncident visits the incidents that some reader lacks.
-func (d *desk) eachUnsharedIncident(visit func(t *thread, read []*event, hidden []core.ID)) {
+func (d *desk) eachUnsharedIncident(visit func(*incident)) {
 	for _, t := range d.threads(core.NoteIncident, core.ID{}) {
 		if !d.actsFor(d.me, t.org) || !d.anyLacking(t) {
 			continue
 		}
 		if x := d.readIncident(t); x != nil && !x.reporterOnly {
-			visit(t, x.read, x.hidden)
+			visit(x)
 		}
 	}
 }

@@ -21,7 +21,8 @@ type matter struct {
 	party                  core.ID // the host or volunteer of the booking or pairing
 	room, booking, pairing core.ID
 	guests                 []core.ID
-	atRisk                 bool // see [Report]
+	atRisk                 bool      // see [Report]
+	chosen                 []core.ID // see [Report.Readers]
 }
 
 // isOnGuestsRecord reports whether it names a guest, and no booking or match.
@@ -188,6 +189,8 @@ type Report struct {
 	Text       string
 	// AtRisk says that the guest in Person is the one at risk, so the report gives no warning about placing them.
 	AtRisk bool
+	// Readers may read it, if the reporter's computer cannot be sure of anyone. It is otherwise ignored.
+	Readers []core.ID
 }
 
 // Decide implements [command.Command].
@@ -213,7 +216,7 @@ func (c Report) matter(d *desk) (matter, error) {
 		return m, core.Errorf(core.Invalid, "Only a guest can be marked as the person at risk. "+
 			"Choose the guest’s own record. If they are afraid of a host or volunteer, report that person instead.")
 	}
-	m.atRisk = c.AtRisk
+	m.atRisk, m.chosen = c.AtRisk, c.Readers
 	return m, nil
 }
 
@@ -273,8 +276,8 @@ func (d *desk) report(m matter, kind Kind, typed string) error {
 	if err != nil {
 		return err
 	}
-	if len(d.readersFor(m.org, m.hidden)) == 0 {
-		return core.Errorf(core.Refused, "This has not been saved. %s", d.nobodyCanRead(&m)).On("text")
+	if err := d.refuseUnread(&m); err != nil {
+		return err
 	}
 	d.openIncident(core.ID{}, m, m.content(kind, text))
 	return nil
@@ -282,7 +285,7 @@ func (d *desk) report(m matter, kind Kind, typed string) error {
 
 // openIncident drafts a report, and the stop that it causes. id is zero unless several computers may draft the same one.
 func (d *desk) openIncident(id core.ID, m matter, content fields) {
-	d.add(&thread{id: id, topic: core.NoteIncident, org: m.org}, d.keptUntil(m.org), m.hidden, d.keepName(content, m.place()))
+	d.writeReport(id, &m, d.keepName(content, m.place()))
 	if Kind(content[fieldKind]) == KindSafety && d.mayStop(&m) {
 		d.stop(id, m.cover)
 	}

@@ -1,9 +1,7 @@
 package safety
 
 import (
-	"crypto/sha256"
-	"encoding/hex"
-	"fmt"
+	"cmp"
 	"iter"
 	"maps"
 	"slices"
@@ -58,7 +56,7 @@ func (d *desk) ordersReceived() *KeptAwayRule {
 			if len(factOf(x.entries[0]).Readers) == 0 && d.openEvent(x) && x.fields[fieldAct] == actOrder {
 				latest[x.fields.id(fieldGuests)] = KeptAwayOrder{
 					Stop: t.id, People: x.ids(fieldHidden), Computers: x.devices(fieldComputers), Seen: ParseSeen(x.fields[fieldSeen]),
-					Since: t.events[0].entries[0].Clock.Instant(),
+					Since: cmp.Or(core.Instant(x.number(fieldSince)), t.events[0].entries[0].Clock.Instant()),
 				}
 			}
 		}
@@ -255,58 +253,4 @@ func (d *desk) addToStop(s *stop, content fields) {
 	recorded.person = s.recorded
 	maps.Copy(content, recorded.fields())
 	d.add(s.thread, 0, s.hidden, content)
-}
-
-func (d *desk) sendOrders(index command.TieIndex, s *stop, wanted func(guest core.ID) bool) {
-	var sent []string
-	for _, guest := range slices.SortedFunc(maps.Keys(s.guests), compareIDs) {
-		if wanted(guest) && len(sent) < guestsInANote { // the rest go in the next round
-			sent = append(sent, d.sendOrder(index, s, guest)...)
-		}
-	}
-	if len(sent) > 0 {
-		d.addToStop(s, fields{fieldSent: strings.Join(sent, " ")})
-	}
-}
-
-// sendOrder drafts an order for the computers that lack it, and returns a receipt for each.
-func (d *desk) sendOrder(index command.TieIndex, s *stop, guest core.ID) (receipts []string) {
-	ties, err := index.Ties(ids(guest))
-	d.found(err)
-	if a, err := d.Arrival(guest); d.found(err) && max(a.LandsSince, a.AirportSince) >= s.since {
-		for i := range ties {
-			ties[i].MovedIn = false // a host's plan shows the landing even after the stay has begun
-		}
-	}
-	o := d.orderOf(s, guest)
-	content := fields{
-		fieldAct: actOrder, fieldGuests: idLines(guest), fieldHidden: idLines(slices.SortedFunc(slices.Values(o.People), compareIDs)...),
-		fieldComputers: deviceLines(o.Computers), fieldSeen: o.Seen.String(),
-	}
-	receipt := func(device core.DeviceID) string {
-		sum := sha256.Sum256(fmt.Append(device[:], guest, content[fieldHidden], content[fieldComputers]))
-		return hex.EncodeToString(sum[:8])
-	}
-	lacking := func(changed bool) []core.DeviceID {
-		return slices.DeleteFunc(o.NeededBy(d.sys, d.today, ties, changed), func(id core.DeviceID) bool {
-			return slices.Contains(s.sent, receipt(id))
-		})
-	}
-	if len(lacking(true)) == 0 { // so her history need not be read
-		return nil
-	}
-	changes, err := index.Changes(guest)
-	d.found(err)
-	changed := slices.ContainsFunc(changes, o.IsNew) // even a change of theirs, so that they can make no more
-	for devices := range slices.Chunk(lacking(changed), keysInASeal) {
-		seal := core.Seal{Class: core.ClassC, Fields: content}
-		entry := "@" + core.SubjectOf(d.Next(len(d.drafts))).String()
-		for _, id := range devices {
-			seal.Keys, receipts = append(seal.Keys, d.sys.Devices[id].Recipient), append(receipts, receipt(id)+entry)
-		}
-		d.drafts = append(d.drafts, core.Draft{
-			Fact: &core.LeadsNoted{Topic: core.NoteStop, Thread: s.id}, Private: core.Private{Seal: []core.Seal{seal}},
-		})
-	}
-	return receipts
 }

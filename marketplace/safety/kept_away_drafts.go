@@ -77,6 +77,9 @@ func (l *DraftLimit) add(v command.View, d core.Draft, o KeptAwayOrder) {
 	if !o.Stop.IsZero() && !slices.Contains(l.Stops, o.Stop) {
 		l.Stops = append(l.Stops, o.Stop)
 	}
+	if plan, ok := d.Fact.(*core.PlanCopied); ok {
+		l.ForThem = l.ForThem || slices.Contains(o.People, plan.Reader)
+	}
 	_, forLeads := d.Fact.(*core.LeadsNoted)
 	if seals := d.Private.Seal; !forLeads && len(seals) > 0 && len(seals[0].To) > 0 {
 		l.ForThem = l.ForThem || slices.Contains(o.People, seals[0].To[0].Person)
@@ -124,6 +127,8 @@ func (l *DraftLimit) Skips(duty core.Draft) bool {
 	switch duty.Fact.(type) {
 	case *core.KeeperAccepted, *core.LeadsNoted: // no other computer may be able to write these
 		return false
+	case *core.PlanCopied:
+		return l.ForThem || l.ByThem
 	}
 	return len(duty.Private.Seal) > 0 && (l.ForThem || l.ByThem)
 }

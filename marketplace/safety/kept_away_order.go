@@ -100,9 +100,7 @@ func computersOf(sys *core.System, wanted func(core.Actor) bool) (all []core.Dev
 }
 
 // wasStaff matters because a former lead still sees the requests that they made.
-func wasStaff(p *core.Person) bool {
-	return slices.ContainsFunc(p.Terms, func(t core.Term) bool { return isStaff(core.Actor{Roles: t.Roles}) })
-}
+func wasStaff(p *core.Person) bool { return p.EverHeld(core.RoleLead | core.RoleCoordinator) }
 
 // NeededBy returns the computers that cannot read the stop but must apply the order. Each one is another place where the
 // stop could be found, so the people's own computers are left out until there is something to hide or refuse there.

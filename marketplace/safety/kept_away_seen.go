@@ -21,6 +21,18 @@ func (s Seen) Add(ref core.Ref) { s[logOf(ref)] = max(s[logOf(ref)], ref.Seq) }
 // Has reports whether an entry is included.
 func (s Seen) Has(ref core.Ref) bool { return ref.Seq <= s[logOf(ref)] }
 
+// withoutOtherHosts is for a host's or volunteer's order, where another's log would show who else has had the guest.
+func (s Seen) withoutOtherHosts(sys *core.System, reader core.ID) Seen {
+	kept := Seen{}
+	for id, d := range sys.Devices {
+		log, owner := logOf(core.Ref{Device: id}), sys.Persons[d.Person]
+		if s[log] > 0 && owner != nil && (owner.ID == reader || owner.EverHeld(core.FullRoles)) {
+			kept[log] = s[log]
+		}
+	}
+	return kept
+}
+
 // String returns the stored form, which [ParseSeen] reads.
 func (s Seen) String() string {
 	var words []string

@@ -139,10 +139,16 @@ func (d *desk) raiseForBooking(id core.ID, about core.Side, text string) error {
 
 func (d *desk) raiseForPairing(id core.ID, about core.Side, text string) error {
 	o, p, err := d.pairing(id)
-	if err == nil {
-		d.raise(d.matterOfPairing(o, p, about), originReason, text)
+	if err != nil {
+		return err
 	}
-	return err
+	m := d.matterOfPairing(o, p, about)
+	if len(d.choices(&m)) > 0 {
+		return core.Errorf(core.Refused, "This has not been saved. Report the problem first, so that you can choose who reads it. "+
+			"Then give another reason here.").On("reason")
+	}
+	d.raise(m, originReason, text)
+	return nil
 }
 
 // olderConcernDays is how far back a reason from an older version opens an incident.

@@ -46,6 +46,9 @@ const (
 
 	fieldCorrection core.Field = 165 // of a withdrawal: the ID of the correction that it follows
 
+	fieldUnchecked core.Field = 166 // 1 if the writer's computer could not tell who else is around the guest
+	fieldSince     core.Field = 167 // of an order: when the stop was made
+
 	fieldChecks core.Field = 170 // a line each
 
 	fieldReason core.Field = 175 // a private reason, beside its plain code in the same entry

@@ -37,7 +37,7 @@ func (w *logWriter) scheduleOwed(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	t.membersChanged = true
+	t.membersChanged, t.copies.all = true, true
 	t.dutySources[dutyKey{turn: twinTurn}] = twinSearch{ctx, t}
 	if err := t.fold(ctx); err != nil {
 		return err
@@ -82,7 +82,9 @@ func (w *logWriter) performAll(ctx context.Context) error {
 
 // nextDuties returns the first kind of duty that has anything due.
 func (w *logWriter) nextDuties(ctx context.Context) ([]sealedDraft, error) {
-	kinds := []func(context.Context) ([]sealedDraft, error){w.keptAwayDuties, w.duties, w.safetyDuties, w.callDuties, w.helpDuties}
+	kinds := []func(context.Context) ([]sealedDraft, error){
+		w.keptAwayDuties, w.duties, w.safetyDuties, w.callDuties, w.helpDuties, w.copyDuties,
+	}
 	for _, kind := range kinds {
 		if due, err := kind(ctx); err != nil || len(due) > 0 {
 			return due, err

@@ -147,6 +147,10 @@ func (t *tx) touchRecordsOf(ctx context.Context, id core.ID, devices deviceChang
 	}
 	replaced := devices != 0 && before.Replacement(id) != after.Replacement(id)
 	if was == nil || replaced || devices&deviceAdded != 0 || was.Roles != is.Roles || was.Org != is.Org || before.Reachable(id) != after.Reachable(id) {
+		t.copies.readers = append(t.copies.readers, id)
+		if self := after.Devices[t.meta.self]; self != nil && self.Person == id {
+			t.copies.all = true
+		}
 		// A pastoral person or a lead may be owed copies now.
 		if err := t.touchWhere(ctx, "SELECT arrival FROM arrival WHERE pastoral = ?", id); err != nil {
 			return err

@@ -136,7 +136,7 @@ func needsNoReissue(fact core.Fact) bool {
 	switch fact.(type) {
 	case *core.SystemFounded, *core.MemberJoined, *core.KeeperBegan, *core.OfferBegan, *core.RingGranted, *core.LogHeld, *core.NodePlaced,
 		*core.MemberCalled, *core.NodeReady, *core.AddressCopied, *core.ContactShared, *core.DeviceUpdated,
-		*core.DeviceReads, *core.VersionSeen, *core.KeysPassed:
+		*core.DeviceReads, *core.VersionSeen, *core.KeysPassed, *core.RentStated, *core.RentListed, *core.PlanCopied:
 		return true
 	}
 	return false

@@ -9,12 +9,12 @@ import (
 
 // complete reports whether the log of ref's device is stored up to ref, or up to its fork point. It need not check
 // whether ref is future-dated: the entry that names ref has a later clock and is being folded. No log reaches an entry
-// past maxSeq.
+// past maxSeq. A partial computer never holds other people's logs, so it relies on its source to have waited for them.
 func (t *tx) complete(ctx context.Context, ref core.Ref) (bool, error) {
 	switch {
 	case ref.Seq > maxSeq:
 		return false, nil
-	case ref.Device == t.meta.self:
+	case ref.Device == t.meta.self, t.meta.partial && !t.isOwn(ref.Device):
 		return true, nil
 	}
 	return one(ctx, t, `SELECT 1 FROM device LEFT JOIN fork ON fork.device = device.id WHERE device.key = ? AND (device.seq >= ? OR device.seq >= fork.at)`,
@@ -37,6 +37,9 @@ func (t *tx) recordAwaited(ctx context.Context, id core.ID, f *folded) error {
 		}
 	}
 	for _, last := range f.awaited(t.meta.self) {
+		if t.meta.partial && !t.isOwn(last.Device) {
+			continue
+		}
 		*t.awaiting = true
 		if err := t.exec(ctx, `INSERT INTO awaited (subject, device, seq) VALUES (?1, ?2, ?3) ON CONFLICT DO UPDATE SET seq = max(seq, ?3)`,
 			id, last.Device, min(last.Seq, maxSeq+1)); err != nil {

@@ -3,6 +3,7 @@ package sqlite
 import (
 	"context"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
@@ -132,6 +133,7 @@ func (t *tx) projectGaps(ctx context.Context) error {
 			}
 		}
 	}
+	t.copies.guests = slices.AppendSeq(t.copies.guests, maps.Keys(t.plans))
 	clear(t.plans)
 	clear(t.newArrivals)
 	return nil

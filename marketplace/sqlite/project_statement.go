@@ -13,14 +13,14 @@ import (
 // stays out of the general table, which is read without an index.
 func projectAnyStatement(ctx context.Context, t *tx, a *aggregate, e *core.Entry) error {
 	for _, index := range []func(context.Context, *tx, *aggregate, *core.Entry) error{
-		projectContact, projectErased, projectVolunteer, notePayerChanged,
+		projectContact, projectErased, projectVolunteer, notePayerChanged, noteCopiesChanged,
 	} {
 		if err := index(ctx, t, a, e); err != nil {
 			return err
 		}
 	}
 	for _, project := range []func(context.Context, *tx, *aggregate, *core.Entry) (own bool, err error){
-		projectSafety, projectMessage, projectSharedContact, projectNotice, projectLink, projectVersion,
+		projectSafety, projectMessage, projectSharedContact, projectNotice, projectLink, projectVersion, projectCopied,
 	} {
 		if own, err := project(ctx, t, a, e); own || err != nil {
 			return err

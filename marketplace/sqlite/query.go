@@ -55,6 +55,7 @@ type asking struct {
 	self  core.DeviceID
 
 	removed  bool                // see isRemoved
+	partial  bool                // see settingPartial
 	packText []command.Statement // see paragraphs
 
 	revision, members int64 // of the snapshot and of its system; zero within a command
@@ -122,7 +123,7 @@ func (s *Store) askEvenIfRemoved(ctx context.Context, f func(a *asking) error) e
 		a := &asking{
 			querier: q, s: s, now: now, today: now.Date(), sys: sys, self: m.self, revision: m.revision, members: m.members,
 			people: map[core.ID]string{}, orgs: map[string]string{}, templates: map[templateKey]arrivals.Template{},
-			openedRefs: map[core.Ref]map[core.Field]string{},
+			openedRefs: map[core.Ref]map[core.Field]string{}, partial: m.partial,
 		}
 		a.me, _ = sys.ActorOf(m.self)
 		if a.removed, err = isRemoved(ctx, q, sys, m.self); err != nil {
@@ -414,7 +415,7 @@ func (t *tx) asking(me core.Actor) *asking {
 	now := core.InstantOf(t.now)
 	return &asking{
 		querier: t, s: t.s, sys: t.sys, me: me, self: t.meta.self, now: now, today: now.Date(),
-		people: map[core.ID]string{}, orgs: map[string]string{},
+		people: map[core.ID]string{}, orgs: map[string]string{}, partial: t.meta.partial,
 	}
 }
 

@@ -93,6 +93,13 @@ func (a *asking) fillBookingGap(ctx context.Context, r *bookings.BookingRow) err
 	if staying := !r.ArrivedOn.IsZero() && r.LeftOn.IsZero(); !staying && r.State != core.StateAccepted && r.State != core.StateConfirmed {
 		return nil
 	}
+	if !a.seesAll(visibility.Stays) {
+		hasOthers, err := one(ctx, a, `SELECT 1 FROM booking b CROSS JOIN booking_person p ON p.booking = b.booking
+			WHERE b.id = ? AND p.arrival NOT IN `+supported, []any{r.Booking, a.me.Person}, nil)
+		if hasOthers || err != nil {
+			return cmp.Or(err, a.fillHostsProblem(ctx, r))
+		}
+	}
 	var guest core.ID // any of those who share it
 	_, err := one(ctx, a, "SELECT "+gapColumns+`, p.arrival FROM booking b CROSS JOIN booking_person p ON p.booking = b.booking
 		CROSS JOIN aggregate x ON x.subject = p.arrival CROSS JOIN gap g ON g.arrival = x.id
@@ -107,6 +114,24 @@ func (a *asking) fillBookingGap(ctx context.Context, r *bookings.BookingRow) err
 		r.Gap = command.Gap{}
 	}
 	a.markMove(ctx, &r.Gap, guest)
+	return err
+}
+
+// fillHostsProblem is fillBookingGap for someone who may not see the rest of every guest's plan.
+func (a *asking) fillHostsProblem(ctx context.Context, r *bookings.BookingRow) error {
+	people, err := a.ids(ctx, `SELECT p.arrival FROM booking b CROSS JOIN booking_person p ON p.booking = b.booking
+		WHERE b.id = ? AND p.left_on IS NULL ORDER BY p.place`, r.Booking)
+	for _, id := range people {
+		guest, row, guestErr := plannedArrival(ctx, a, id)
+		beds, bedsErr := storeIndex{ctx, a}.BedsOf(id)
+		own := slices.IndexFunc(beds, func(b command.PlannedBed) bool { return b.Booking == r.Booking })
+		if err := cmp.Or(guestErr, bedsErr); err != nil || row == 0 || own < 0 {
+			return err
+		}
+		if g := guests.ProblemForHost(&guest, beds[own], a.now); g.Kind != 0 && (r.Gap.Kind == 0 || g.Kind < r.Gap.Kind) {
+			r.Gap = g
+		}
+	}
 	return err
 }
 

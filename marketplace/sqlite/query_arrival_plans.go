@@ -54,9 +54,8 @@ func (a *asking) publicPlan(ctx context.Context, guest core.ID) (*arrivals.Guest
 	if err != nil {
 		return nil, err
 	}
-	beds, err := a.journeyBeds(ctx, guest)
-	p := arrivals.PlanOf(arrivals.JourneyInput{Arrival: &arrival, Now: a.now, Beds: beds[guest]})
-	return p.Public(), err
+	beds, err := a.bedsGiven(ctx, nil, []core.ID{guest})
+	return new(arrivals.PlanOf(arrivals.JourneyInput{Arrival: &arrival, Now: a.now, Beds: beds[guest]})), err
 }
 
 // fewRechecks is how many guests are rechecked one at a time before it is quicker to do everyone.
@@ -198,7 +197,8 @@ func (a *asking) finishedStays(ctx context.Context, guest core.ID, lands core.In
 			}
 		}
 	}
-	return a.plans.imported[guest], nil
+	// What has been read depends on the other guests, so stays that ended before the landing are always left out.
+	return slices.DeleteFunc(slices.Clone(a.plans.imported[guest]), func(nights core.Range) bool { return nights.To < lands.Date() }), nil
 }
 
 func (a *asking) readPlan(ctx context.Context, guest core.ID, misfits []command.Gap) (*recheckedPlan, error) {

@@ -1,6 +1,7 @@
 package sqlite_test
 
 import (
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -307,4 +308,15 @@ func TestPlansAsTheyReallyGo(t *testing.T) {
 	for name, play := range plans {
 		t.Run(name, func(t *testing.T) { play(storetest.NewPlan(t)) })
 	}
+}
+
+func TestAnImportedStayFromBeforeTheLandingIsNoBed(t *testing.T) {
+	k := storetest.NewKeptAway(t, core.RoleHost)
+	k.Clock.SetDay(k.Dates.From + 1)
+	k.Do(k.Lead, imports.ImportStay{Guests: []imports.StayGuest{{Arrival: k.Guest}}, Traces: "none", Stay: core.StayImported{
+		Org: "RXX", HostOrg: "RXX", Stay: k.Guest, Group: "nurse", Nights: core.Range{From: k.Dates.From - 400, To: k.Dates.From - 393}, Week: 7000,
+	}})
+	steps := storetest.Must(k.Lead.Journey(t.Context(), k.Guest)).Steps
+	booked := slices.IndexFunc(steps, func(s arrivals.PlannedStep) bool { return s.Key == "bed_booked" })
+	expect.Equal(t, steps[booked].Known, false)
 }

@@ -91,6 +91,12 @@ func (a *asking) fillTurn(ctx context.Context, b *bookings.BookingRow) error {
 	if !b.State.In(core.StateRequested, core.StateDeclined) {
 		return nil
 	}
+	if copied, err := a.ownPlanCopy(ctx, b.Booking, b.Arrival); copied != nil {
+		b.TurnEnds = copied.TurnEnds
+		return err
+	} else if err != nil {
+		return err
+	}
 	if open, err := one(ctx, a, "SELECT 1 FROM call WHERE open AND arrival = "+numberOf, []any{b.Arrival}, nil); !open {
 		return err
 	}

@@ -49,7 +49,7 @@ func (a *asking) fillLatestLanding(ctx context.Context, g *notice.Agreement) err
 		ORDER BY v.at >= ? AND moved >= ? DESC, moved DESC, p.place LIMIT 1`, // someone who has landed must not hide another's news
 		[]any{g.ID, a.now, g.Since}, &latest.Arrival, &latest.Lands, &latest.Airport, &latest.Moved)
 	if err == nil && g.Lands.IsZero() { // the first guest is not coming from the airport, but another may be
-		latest.Lands, err = a.landingFor(ctx, latest.Arrival, latest.Lands, g.Dates.From)
+		latest.Lands, err = a.landingFor(ctx, g.ID, latest.Arrival, latest.Lands, g.Dates.From)
 	}
 	if !latest.Lands.IsZero() {
 		*g = latest

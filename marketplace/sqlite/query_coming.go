@@ -162,7 +162,7 @@ func (a *asking) stayPlans(ctx context.Context, condition string, args ...any) (
 
 // landingFor returns zero instead of a landing that does not affect a host, because the guest stays somewhere else first
 // or it is only their first working day.
-func (a *asking) landingFor(ctx context.Context, guest core.ID, lands core.Instant, firstNight core.Date) (
+func (a *asking) landingFor(ctx context.Context, booking, guest core.ID, lands core.Instant, firstNight core.Date) (
 	core.Instant, error,
 ) {
 	if forWork, err := a.onlyStartsWork(ctx, guest, lands); err != nil || forWork {
@@ -171,11 +171,18 @@ func (a *asking) landingFor(ctx context.Context, guest core.ID, lands core.Insta
 	if lands.IsZero() || guests.NightOf(lands) >= firstNight { // no other bed can come first
 		return lands, nil
 	}
-	plan, err := a.publicPlan(ctx, guest)
-	if err != nil || plan.SleepsElsewhereFirst(firstNight) {
+	if elsewhere, err := a.sleepsElsewhereFirst(ctx, booking, guest, firstNight); err != nil || elsewhere {
 		return 0, err
 	}
 	return lands, nil
+}
+
+func (a *asking) sleepsElsewhereFirst(ctx context.Context, booking, guest core.ID, firstNight core.Date) (bool, error) {
+	if copied, err := a.ownPlanCopy(ctx, booking, guest); copied != nil || err != nil {
+		return copied != nil && copied.Elsewhere, err
+	}
+	plan, err := a.publicPlan(ctx, guest)
+	return err == nil && plan.SleepsElsewhereFirst(firstNight), err
 }
 
 func (a *asking) fillPlanGuests(ctx context.Context, p *coming.Plan) (err error) {
@@ -186,7 +193,7 @@ func (a *asking) fillPlanGuests(ctx context.Context, p *coming.Plan) (err error)
 		func(g *coming.Guest) []any { return []any{&g.Arrival, &g.Closed, &g.Airport, &g.Moved, &g.Lands} })
 	for i := 0; i < len(p.Guests) && err == nil; i++ {
 		g := &p.Guests[i]
-		if g.Lands, err = a.landingFor(ctx, g.Arrival, g.Lands, p.Dates.From); err != nil {
+		if g.Lands, err = a.landingFor(ctx, p.ID, g.Arrival, g.Lands, p.Dates.From); err != nil {
 			return err
 		}
 		order := notice.Agreement{ID: p.ID, Arrival: g.Arrival, Room: p.Room, Stage: notice.Confirmed, Since: p.Agreed, Lands: g.Lands, Moved: g.Moved}
@@ -229,8 +236,41 @@ func currentDriver(all []driverRow, arranged bool) driverRow {
 	return driverRow{}
 }
 
-// fillPickup prefers a driver whose pickup has no gap.
 func (a *asking) fillPickup(ctx context.Context, p *coming.Plan, g *coming.Guest) error {
+	arrival, _, err := plannedArrival(ctx, a, g.Arrival)
+	if err != nil {
+		return err
+	}
+	g.Pickup.Arranged = arrival.ArrangedFor(core.GapPickup)
+	rule, err := safety.Guards{}.KeptAway(trialView{ctx, a})
+	if err != nil {
+		return err
+	}
+	isHidden := func(driver core.ID) bool { return rule.HidesContact(g.Arrival, driver, p.Person, a.me) }
+	switch copied, err := a.ownPlanCopy(ctx, p.ID, g.Arrival); {
+	case err != nil:
+		return err
+	case copied != nil:
+		if g.Pickup.Changed = copied.DriverChanged; !isHidden(copied.Driver) {
+			g.Pickup.DriverID, g.Pickup.InDoubt = copied.Driver, copied.DriverInDoubt
+		}
+	case a.partial && p.Person == a.me.Person:
+		g.Pickup.Awaited = true
+	default:
+		if err := a.findDriver(ctx, p, g, isHidden); err != nil {
+			return err
+		}
+	}
+	if g.Pickup.DriverID.IsZero() {
+		return nil
+	}
+	name, err := a.person(ctx, g.Pickup.DriverID)
+	g.Pickup.Driver = cmp.Or(name, "a volunteer")
+	return err
+}
+
+// findDriver prefers a driver whose pickup has no gap.
+func (a *asking) findDriver(ctx context.Context, p *coming.Plan, g *coming.Guest, isHidden func(driver core.ID) bool) error {
 	all, err := collect(ctx, a, `SELECT o.volunteer, p.state IN ({pairing: accepted, done}) AND o.volunteer_left = 0,
 			p.state = {pairing: asked} AND p.deadline >= ?2 AND o.volunteer_left = 0,
 			EXISTS (SELECT 1 FROM gap x WHERE x.arrival = p.arrival AND x.about = p.id AND x.holds <= ?2 AND x.held > ?2) AS doubts,
@@ -240,18 +280,7 @@ func (a *asking) fillPickup(ctx context.Context, p *coming.Plan, g *coming.Guest
 	if err != nil {
 		return err
 	}
-	arrival, _, err := plannedArrival(ctx, a, g.Arrival)
-	if err != nil {
-		return err
-	}
-	rule, err := safety.Guards{}.KeptAway(trialView{ctx, a})
-	if err != nil {
-		return err
-	}
-	all = slices.DeleteFunc(all, func(d driverRow) bool {
-		return (d.accepted || d.asked) && rule.HidesContact(g.Arrival, d.person, p.Person, a.me)
-	})
-	g.Pickup.Arranged = arrival.ArrangedFor(core.GapPickup)
+	all = slices.DeleteFunc(all, func(d driverRow) bool { return (d.accepted || d.asked) && isHidden(d.person) })
 	current := currentDriver(all, g.Pickup.Arranged)
 	for _, d := range all {
 		if d.person != current.person && !d.stopped.IsZero() && d.stopped >= p.Agreed {
@@ -265,9 +294,22 @@ func (a *asking) fillPickup(ctx context.Context, p *coming.Plan, g *coming.Guest
 	if err != nil {
 		return err
 	}
-	name, err := a.person(ctx, current.person)
-	g.Pickup.Driver, g.Pickup.InDoubt = cmp.Or(name, "a volunteer"), current.doubts || volunteer.AwayOn(g.Lands.Date())
-	return err
+	g.Pickup.DriverID, g.Pickup.InDoubt = current.person, current.doubts || volunteer.AwayOn(g.Lands.Date())
+	return nil
+}
+
+// redirected is [arrivals.GuestPlan.Redirected] for a pickup.
+func (a *asking) redirected(ctx context.Context, pairing, guest core.ID, at, agreed core.Instant) (core.Instant, error) {
+	if copied, err := a.ownPlanCopy(ctx, pairing, guest); copied != nil {
+		return copied.Redirected, err
+	} else if err != nil {
+		return 0, err
+	}
+	plan, err := a.publicPlan(ctx, guest)
+	if err != nil {
+		return 0, err
+	}
+	return plan.Redirected(at, agreed), nil
 }
 
 // helpPlans returns the plans, without texts, of the open one-off or buddy pairings p, of offers o for arrivals v, that meet
@@ -295,11 +337,9 @@ func (a *asking) helpPlans(ctx context.Context, condition string, args ...any) (
 			r.guest.Lands, r.guest.Moved = 0, 0
 		}
 		if r.accepted && r.Help == core.OfferPickup {
-			plan, err := a.publicPlan(ctx, r.arrival)
-			if err != nil {
+			if r.guest.Redirected, err = a.redirected(ctx, r.ID, r.arrival, r.Meeting, r.Agreed); err != nil {
 				return nil, err
 			}
-			r.guest.Redirected = plan.Redirected(r.Meeting, r.Agreed)
 		}
 		if r.State, r.Guests = coming.Asked, []coming.Guest{r.guest}; r.accepted {
 			r.State = coming.Confirmed

@@ -6,8 +6,9 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/members/leaver"
 	"settle.example/settle/marketplace/today"
@@ -17,7 +18,7 @@ import (
 )
 
 // turnHours selects the hours of the open call that pairing p of offer o belongs to, or NULL.
-const turnHours = "(SELECT hours FROM help_call c WHERE c.arrival = p.arrival AND c.kind = o.kind AND c.open)"
+const turnHours = "ifnull((SELECT hours FROM help_call c WHERE c.arrival = p.arrival AND c.kind = o.kind AND c.open), " + copiedTurnHours + ")"
 
 // fillOpenPairing adds what a volunteer needs while a pairing is asked or accepted.
 func (a *asking) fillOpenPairing(ctx context.Context, r *volunteers.PairingRow) error {
@@ -45,7 +46,7 @@ func (a *asking) fillOpenPairing(ctx context.Context, r *volunteers.PairingRow) 
 		}
 		r.Cover = volunteers.CoverWay(trialView{ctx, a}, offer)
 	}
-	if r.AnswerBy = r.Deadline; hours > 0 {
+	if r.AnswerBy = r.Deadline; hours > 0 && r.State == core.PairingAsked {
 		r.AnswerBy = min(r.Deadline, match.TurnEnd(asked, hours, r.Kind.Latest(r.At)))
 	}
 	if r.PairingDetails, err = a.pairingDetails(ctx, r.Pairing, r.Arrival); err != nil {
@@ -68,7 +69,7 @@ func (a *asking) fillOpenPairing(ctx context.Context, r *volunteers.PairingRow) 
 	case !r.Kind.OneOff():
 		r.Begins = max(lands, cmp.Or(answered, a.now)).Date()
 	case r.Side != core.SideNone:
-		r.Destination, err = a.destination(ctx, r.Arrival, r.At)
+		r.Destination, err = a.destination(ctx, r.Pairing, r.Arrival, cmp.Or(r.Lands, r.At))
 	}
 	return err
 }
@@ -141,13 +142,27 @@ func (a *asking) pairingDetails(ctx context.Context, pairing, arrival core.ID) (
 	return d, err
 }
 
-// destination names the town of a guest's room. Its address stays with the host, the guest and their leads.
-func (a *asking) destination(ctx context.Context, arrival core.ID, at core.Instant) (string, error) {
+// destination names the town of a guest's room, while a pairing is open. Its address stays with the host, the guest and
+// their leads.
+func (a *asking) destination(ctx context.Context, pairing, arrival core.ID, at core.Instant) (string, error) {
+	if isOver, err := one(ctx, a, `SELECT 1 FROM pairing WHERE id = ? AND state <> {pairing: accepted}
+		AND (state <> {pairing: asked} OR deadline < ?)`, []any{pairing, a.now}, nil); isOver || err != nil {
+		return "", err
+	}
+	switch copied, err := a.ownPlanCopy(ctx, pairing, arrival); {
+	case err != nil, copied != nil && !copied.GoingUntil.IsZero() && copied.GoingUntil < a.now:
+		return "", err
+	case copied != nil:
+		return copied.going, nil
+	}
 	plan, err := a.plan(ctx, arrival)
 	if err != nil {
 		return "", err
 	}
-	run := plan.Destination(at)
+	return a.describeDestination(ctx, plan.Destination(at))
+}
+
+func (a *asking) describeDestination(ctx context.Context, run arrivals.Run) (string, error) {
 	if run.OwnHome && run.Outside == nil {
 		return "their own home (ask the lead where)", nil
 	}
@@ -351,8 +366,10 @@ func (a *asking) fillMeeting(ctx context.Context, r *volunteers.PairingRow, aske
 		return err
 	}
 	var last int64
-	if _, err := one(ctx, a, `SELECT last_entry, airport, iif(EXISTS (SELECT 1 FROM gap g WHERE g.arrival = a.arrival AND g.about = ? AND g.cause = ?), at, 0)
-		FROM arrival a WHERE arrival = `+numberOf, []any{r.Pairing, command.CauseMoved, r.Arrival}, &last, &r.Airport, &r.Lands); err != nil {
+	if _, err := one(ctx, a, "SELECT last_entry, airport FROM arrival WHERE arrival = "+numberOf, []any{r.Arrival}, &last, &r.Airport); err != nil {
+		return err
+	}
+	if r.Lands, err = a.missedLanding(ctx, r); err != nil {
 		return err
 	}
 	current, err := a.personal(ctx, last)
@@ -365,6 +382,24 @@ func (a *asking) fillMeeting(ctx context.Context, r *volunteers.PairingRow, aske
 		r.Phone, r.Email = current[core.FieldPhone], current[core.FieldEmail]
 	}
 	return err
+}
+
+// missedLanding returns the guest's landing if a driver still expects another.
+func (a *asking) missedLanding(ctx context.Context, r *volunteers.PairingRow) (core.Instant, error) {
+	if r.Kind != core.OfferPickup {
+		return 0, nil
+	}
+	var h core.PlannedPickup
+	_, err := one(ctx, a, `SELECT p.state, p.deadline, p.at, p.asked_at, o.volunteer_left
+		FROM pairing p CROSS JOIN offer o ON o.offer = p.offer WHERE p.id = ?`, []any{r.Pairing}, &h.State, &h.Deadline, &h.At, &h.Asked, &h.Gone)
+	if err != nil || !h.Expects(core.Span{From: a.now}) {
+		return 0, err
+	}
+	guest, row, err := plannedArrival(ctx, a, r.Arrival)
+	if row == 0 || guest.Closed || !(&guests.Plan{Arrival: &guest}).Elsewhere(&h) {
+		return 0, err
+	}
+	return guest.Facts.At, err
 }
 
 func (a *asking) contacts(ctx context.Context, pairing int64, id core.ID) ([]core.ContactLogged, error) {

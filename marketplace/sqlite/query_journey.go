@@ -97,14 +97,19 @@ func (a *asking) journey(ctx context.Context, id core.ID, unseal bool) (j arriva
 
 // journeyBeds returns the bookings of each arrival, ordered by id.
 func (a *asking) journeyBeds(ctx context.Context, ids ...core.ID) (map[core.ID][]arrivals.JourneyBed, error) {
-	all := make(map[core.ID][]arrivals.JourneyBed, len(ids))
 	stopped, err := a.stoppedRooms(ctx)
 	if err != nil {
 		return nil, err
 	}
+	return a.bedsGiven(ctx, stopped, ids)
+}
+
+// bedsGiven is journeyBeds for someone who knows of some stopped rooms.
+func (a *asking) bedsGiven(ctx context.Context, stopped map[int64]bool, ids []core.ID) (map[core.ID][]arrivals.JourneyBed, error) {
+	all := make(map[core.ID][]arrivals.JourneyBed, len(ids))
 	var bed arrivals.JourneyBed
 	var room int64
-	err = eachPlannedBed(ctx, a, `SELECT j.key, `+plannedBedColumns+`, r.supply = ?2, b.rtr_on > 0, b.way_in_at, r.home IS NULL, r.room,
+	err := eachPlannedBed(ctx, a, `SELECT j.key, `+plannedBedColumns+`, r.supply = ?2, b.rtr_on > 0, b.way_in_at, r.home IS NULL, r.room,
 			b.accepted_at, r.outcode, b.rent_at, ifnull(b.host, b.owner), r.home, r.safety_dated = 0
 		FROM json_each(?1) j CROSS JOIN booking_person p ON p.arrival = unhex(j.value) `+plannedBedJoins+` ORDER BY b.id`,
 		[]any{list(ids), core.SupplyHome}, func(i int, planned command.PlannedBed) {

@@ -120,7 +120,7 @@ func (a *asking) staysWithNewTerms(ctx context.Context, since map[core.ID]core.I
 }
 
 func (a *asking) termsByBooking(ctx context.Context, wanted map[core.ID]core.Instant) (map[core.ID]payment.Stay, error) {
-	stays, err := a.termsOfStays(ctx, wanted)
+	stays, err := a.termsOfStays(ctx, slices.Collect(maps.Keys(wanted)))
 	byBooking := map[core.ID]payment.Stay{}
 	for _, s := range stays {
 		byBooking[s.Booking] = s

@@ -254,7 +254,7 @@ func (a *asking) bookingAgreements(ctx context.Context, about core.ID, args []an
 			err = a.fillChanges(ctx, &g)
 		}
 		if err == nil {
-			g.Lands, err = a.landingFor(ctx, g.Arrival, g.Lands, g.Dates.From)
+			g.Lands, err = a.landingFor(ctx, g.ID, g.Arrival, g.Lands, g.Dates.From)
 		}
 		if err == nil && seesGuests && !g.Moved.IsZero() {
 			err = a.dropKnownLanding(ctx, &g)

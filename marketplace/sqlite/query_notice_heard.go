@@ -65,7 +65,7 @@ func (a *asking) fillSharers(ctx context.Context, g *notice.Agreement) (err erro
 		func(l *notice.Landing) []any { return []any{&l.Guest, &l.At, &l.Airport} })
 	for i := 0; i < len(g.Sharers) && err == nil; i++ {
 		l := &g.Sharers[i]
-		if l.At, err = a.landingFor(ctx, l.Guest, l.At, g.Dates.From); l.At.IsZero() {
+		if l.At, err = a.landingFor(ctx, g.ID, l.Guest, l.At, g.Dates.From); l.At.IsZero() {
 			l.Airport = ""
 		}
 	}

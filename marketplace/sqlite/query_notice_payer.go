@@ -28,7 +28,9 @@ func (a *asking) newPayers(ctx context.Context) (map[core.ID]core.Instant, error
 			AND b.asked_at / 86400 < (e.clock >> 16) / 1000 / 86400
 		UNION SELECT b.id, b.accepted_at
 		FROM arrival v CROSS JOIN booking_person p ON p.arrival = v.joined_to CROSS JOIN booking b ON b.booking = p.booking
-		WHERE v.joined_to IS NOT NULL AND b.state IN ({booking: accepted, confirmed, arrived})`, []any{usual, own, oldest})
+		WHERE v.joined_to IS NOT NULL AND b.state IN ({booking: accepted, confirmed, arrived})
+		UNION SELECT id, accepted_at FROM booking WHERE ?4 AND state IN ({booking: accepted, confirmed, arrived})`,
+		[]any{usual, own, oldest, a.partial}) // a partial computer may lack the guest's other record
 	if err != nil {
 		return nil, err
 	}
@@ -40,7 +42,7 @@ func (a *asking) newPayers(ctx context.Context) (map[core.ID]core.Instant, error
 	if len(candidates) == 0 {
 		return nil, nil
 	}
-	stays, err := a.termsOfStays(ctx, candidates)
+	stays, err := a.termsOfStays(ctx, slices.Collect(maps.Keys(candidates)))
 	changed := map[core.ID]core.Instant{}
 	for _, s := range stays {
 		at := s.PayerChanged()
@@ -91,8 +93,8 @@ func (a *asking) pastStaysUnderNewDefaults(ctx context.Context, oldest core.Inst
 }
 
 // termsOfStays is whoPays for many bookings, at their latest rents. A new default makes every open stay a candidate.
-func (a *asking) termsOfStays(ctx context.Context, wanted map[core.ID]core.Instant) (all []payment.Stay, _ error) {
-	rows, err := a.bookingsOfSameGuests(ctx, slices.Collect(maps.Keys(wanted))...)
+func (a *asking) termsOfStays(ctx context.Context, ids []core.ID) (all []payment.Stay, _ error) {
+	rows, err := a.bookingsOfSameGuests(ctx, ids...)
 	if err != nil {
 		return nil, err
 	}
@@ -106,9 +108,12 @@ func (a *asking) termsOfStays(ctx context.Context, wanted map[core.ID]core.Insta
 			byGuest[guest] = append(byGuest[guest], &b)
 		}
 	}
-	byOrg := map[string]bookings.PaymentFacts{}
+	byOrg, wanted := map[string]bookings.PaymentFacts{}, map[core.ID]bool{}
+	for _, id := range ids {
+		wanted[id] = true
+	}
 	for _, b := range rows {
-		if _, ok := wanted[b.Booking]; !ok {
+		if !wanted[b.Booking] {
 			continue
 		}
 		facts, known := byOrg[b.GuestOrg]

@@ -45,17 +45,17 @@ func (a *asking) fillEmailTerms(ctx context.Context, g *notice.Agreement) (err e
 	if g.Help != core.OfferPickup || g.Lands.IsZero() || g.Stage != notice.Asked && g.Stage != notice.Confirmed {
 		return a.fillWhoPays(ctx, g)
 	}
-	g.Going, err = a.destination(ctx, g.Arrival, g.Lands)
+	g.Going, err = a.destination(ctx, g.ID, g.Arrival, g.Lands)
 	return err
 }
 
 // introduceIfUnheard treats a driver as if they had no computer, while it lacks a guest's new details or destination.
 func (a *asking) introduceIfUnheard(ctx context.Context, g *notice.Agreement, briefed core.Instant) error {
-	plan, err := a.publicPlan(ctx, g.Arrival)
+	redirected, err := a.redirected(ctx, g.ID, g.Arrival, g.Lands, g.Since)
 	if err != nil {
 		return err
 	}
-	changed := max(briefed, plan.Redirected(g.Lands, g.Since))
+	changed := max(briefed, redirected)
 	if changed <= max(g.Since, g.Moved) { // those have their own news
 		return nil
 	}

@@ -40,7 +40,7 @@ func (a *asking) paymentFacts(ctx context.Context, org string) (f bookings.Payme
 	if f.Entries, err = a.onlyOwnPayments(ctx, f.Entries); err != nil {
 		return f, err
 	}
-	if a.seesAll(visibility.Stays) { // a host asks WhoPays
+	if a.seesAll(visibility.Stays) || a.partial { // otherwise a host asks WhoPays
 		if err = a.addOtherNights(ctx, &f); err != nil {
 			return f, err
 		}
@@ -175,14 +175,12 @@ func (a *asking) books(ctx context.Context, org string) (*payment.Books, error) 
 	return a.booksFor(ctx, org, core.ID{})
 }
 
-// booksFor only reads the stays of a host's or room's guests, including those in other rooms. A zero host means everyone.
-func (a *asking) booksFor(ctx context.Context, org string, host core.ID) (b *payment.Books, err error) {
-	b = &payment.Books{Orgs: a.orgCodes(a.sys.OrgOn(org, a.today)), Today: a.today}
-	if b.Facts, err = a.paymentFacts(ctx, org); err != nil {
-		return nil, err
-	}
-	if err = a.addOtherNights(ctx, &b.Facts); err != nil { // a host's facts have none
-		return nil, err
+// listsOf returns books that have an organisation's lists, and no stays or terms.
+func (a *asking) listsOf(ctx context.Context, org string) (b *payment.Books, err error) {
+	b = &payment.Books{Facts: bookings.PaymentFacts{Org: a.sys.OrgOn(org, a.today)}, Today: a.today}
+	if b.Orgs = a.orgCodes(b.Facts.Org); a.partial {
+		b.Listed, err = a.listedRent(ctx, org)
+		return b, err
 	}
 	if b.Exports, err = a.rentStatements(ctx, org, core.RentExported{}); err != nil {
 		return nil, err
@@ -190,7 +188,19 @@ func (a *asking) booksFor(ctx context.Context, org string, host core.ID) (b *pay
 	if b.Paid, err = a.rentStatements(ctx, org, core.RentPaid{}); err != nil {
 		return nil, err
 	}
-	if err = a.readPayees(ctx, b); err != nil {
+	return b, a.readPayees(ctx, b)
+}
+
+// booksFor only reads the stays of a host's or room's guests, including those in other rooms. A zero host means everyone.
+func (a *asking) booksFor(ctx context.Context, org string, host core.ID) (*payment.Books, error) {
+	b, err := a.listsOf(ctx, org)
+	if err != nil {
+		return nil, err
+	}
+	if b.Facts, err = a.paymentFacts(ctx, org); err != nil {
+		return nil, err
+	}
+	if err = a.addOtherNights(ctx, &b.Facts); err != nil { // a host's facts have none
 		return nil, err
 	}
 	ofTrust, args := " WHERE b.guest_org IN (SELECT value FROM json_each(?))", []any{list(b.Orgs)}

@@ -577,3 +577,13 @@ CREATE TABLE link (
     entry     INTEGER NOT NULL,
     PRIMARY KEY (record, statement)
 ) STRICT, WITHOUT ROWID;
+
+-- The statements that copy values for a host or volunteer, superseded ones included.
+CREATE TABLE copied (
+    statement INTEGER PRIMARY KEY,
+    about     BLOB    NOT NULL, -- the booking or pairing
+    kind      TEXT    NOT NULL,
+    hours     INTEGER NOT NULL, -- PlanCopied.TurnHours
+    entry     INTEGER NOT NULL
+) STRICT;
+CREATE INDEX copied_about ON copied (about, kind);

@@ -63,6 +63,7 @@ type tx struct {
 	holdCalls      bool                   // calls are not advanced
 	safety         safety.Changes         // for safetyDuties
 	safetyCache    *safetyCache
+	copies         copyChanges // for copyDuties
 
 	decrypted map[openedKey]map[core.Field]string // see keepDecrypted
 }
@@ -76,6 +77,7 @@ type meta struct {
 	revision  int64         // of the last transaction that changed something
 	members   int64         // revision at which the system was last folded
 	rules     int
+	partial   bool // see settingPartial
 }
 
 type changedAggregate struct {
@@ -270,8 +272,9 @@ func (m *meta) selfColumn() any {
 func readMeta(ctx context.Context, q querier) (meta, error) {
 	var m meta
 	var self []byte
-	found, err := one(ctx, q, `SELECT system, rehearsal, self, clock, revision, members, rules FROM meta WHERE id = 1`, nil,
-		&m.system, &m.rehearsal, &self, &m.clock, &m.revision, &m.members, &m.rules)
+	found, err := one(ctx, q, `SELECT system, rehearsal, self, clock, revision, members, rules,
+		EXISTS (SELECT 1 FROM setting WHERE key = '`+settingPartial+`') FROM meta WHERE id = 1`, nil,
+		&m.system, &m.rehearsal, &self, &m.clock, &m.revision, &m.members, &m.rules, &m.partial)
 	if err != nil {
 		return meta{}, err
 	}

@@ -206,10 +206,9 @@ func (c NoteWishToMove) Decide(v command.View) ([]core.Draft, error) {
 	if err != nil {
 		return nil, err
 	}
-	to := leadsExcept(v.System(), hosts, p.Facts.GuestOrg, core.DateOf(v.Now()))
-	if len(to) == 0 {
-		return nil, core.Errorf(core.Refused, "This has not been saved. The only lead who could read it is also your colleague’s "+
-			"host. Speak to your colleague’s manager or HR team instead.")
+	to, err := readersOfWish(v, p, hosts)
+	if err != nil {
+		return nil, err
 	}
 	if !slices.Contains(hosts, o.Facts.Volunteer) && v.System().Reachable(o.Facts.Volunteer) {
 		to = append(to, core.Audience{Ring: core.RingPerson, Person: o.Facts.Volunteer})
@@ -222,6 +221,21 @@ func (c NoteWishToMove) Decide(v command.View) ([]core.Draft, error) {
 // Undo implements [command.Undoable].
 func (c NoteWishToMove) Undo(command.Receipt) (command.Command, bool) {
 	return NoteWishToMove{Pairing: c.Pairing, Settled: !c.Settled}, true
+}
+
+// readersOfWish returns the leads who do not host a pairing's guest, as far as this computer can be sure.
+func readersOfWish(v command.View, p *core.Pairing, hosts []core.ID) ([]core.Audience, error) {
+	why := "The only lead who could read it is also your colleague’s host."
+	unsure, err := guests.LacksPlanOf(v, p.Facts.Arrival)
+	if unsure {
+		why = "Every lead who could read it is also a host, so one of them may be your colleague’s."
+		hosts, err = guests.LeadsWhoHaveBeen(v, core.RoleHost)
+	}
+	to := leadsExcept(v.System(), hosts, p.Facts.GuestOrg, core.DateOf(v.Now()))
+	if err == nil && len(to) == 0 {
+		err = core.Errorf(core.Refused, "This has not been saved. %s Speak to your colleague’s manager or HR team instead.", why)
+	}
+	return to, err
 }
 
 // leadsExcept returns an organisation's leads without some people, or else the coordinators without them.

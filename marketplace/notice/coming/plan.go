@@ -106,6 +106,8 @@ type Detail struct {
 // Pickup is how a guest gets from the airport.
 type Pickup struct {
 	Driver   string
+	DriverID core.ID      `json:"-"`
+	Awaited  bool         `json:"-"` // this computer has not been told yet
 	InDoubt  bool         // the driver agreed to another time, is being asked again, or is away
 	Arranged bool         // outside Settle
 	Changed  core.Instant // when an earlier driver stopped

@@ -148,6 +148,8 @@ func (p Pickup) words() string {
 		return p.Driver + " (not confirmed for this landing)"
 	case p.Driver == "" && p.Arranged:
 		return "arranged by the lead. Ask them when to expect your guest"
+	case p.Awaited:
+		return notKnown
 	}
 	return cmp.Or(p.Driver, "not arranged yet")
 }

@@ -1,0 +1,121 @@
+package sqlite
+
+import (
+	"context"
+	"slices"
+
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/payment"
+)
+
+// A partial computer holds only its owner's records. Where a page needs a value from someone else's, it reads the copy
+// that a lead's computer has written (own_copy_duty.go). OWN_COPY.md gives the reasons.
+
+// settingPartial is set in a data file that lacks other people's records.
+const settingPartial = "copy.partial"
+
+// IsPartial implements [command.Index].
+func (x storeIndex) IsPartial() bool { return x.a.partial }
+
+// isOwn reports whether a computer belongs to this one's user.
+func (t *tx) isOwn(device core.DeviceID) bool {
+	d, self := t.sys.Devices[device], t.sys.Devices[t.meta.self]
+	return d != nil && self != nil && d.Person == self.Person
+}
+
+// copiedFor returns the booking or pairing of a statement that copies values, and zero for any other fact.
+func copiedFor(fact core.Fact) core.ID {
+	switch f := fact.(type) {
+	case *core.RentStated:
+		return f.Booking
+	case *core.RentListed:
+		return f.Booking
+	case *core.PlanCopied:
+		return f.About
+	}
+	return core.ID{}
+}
+
+// projectCopied lists a statement that copies values; nil removes it. own is as in projectNotice.
+func projectCopied(ctx context.Context, t *tx, a *aggregate, e *core.Entry) (own bool, _ error) {
+	if e == nil {
+		return false, t.exec(ctx, "DELETE FROM copied WHERE statement = ?", a.id)
+	}
+	about, hours := copiedFor(e.Fact), 0
+	if about.IsZero() {
+		return false, nil
+	}
+	if plan, ok := e.Fact.(*core.PlanCopied); ok {
+		hours = plan.TurnHours
+	}
+	entry, err := entryRow(ctx, t, e.Ref)
+	if err != nil {
+		return true, err
+	}
+	return true, t.exec(ctx, "INSERT OR REPLACE INTO copied (statement, about, kind, hours, entry) VALUES (?, ?, ?, ?, ?)",
+		a.id, about, e.Kind, hours, entry)
+}
+
+// copiesAbout returns the statements of one kind about some bookings or pairings, oldest first.
+func (a *asking) copiesAbout(ctx context.Context, kind core.Fact, agreements ...core.ID) ([]*core.Entry, error) {
+	entries, err := entriesWhere(ctx, a.querier, `id IN (SELECT c.entry FROM json_each(?) j
+		CROSS JOIN copied c ON c.about = unhex(j.value) AND c.kind = ?)`, list(agreements), kind.Kind())
+	return foldable(entries), err
+}
+
+// allCopies returns an organisation's statements of one kind, oldest first.
+func (a *asking) allCopies(ctx context.Context, kind core.Fact, org string) ([]*core.Entry, error) {
+	entries, err := entriesWhere(ctx, a.querier, "id IN (SELECT entry FROM copied WHERE kind = ?)", kind.Kind())
+	return bookings.PaymentFactsOf(a.sys, a.me, foldable(entries), org, a.today).Entries, err
+}
+
+// addStatedNights is addOtherNights for a partial computer.
+func (a *asking) addStatedNights(ctx context.Context, f *bookings.PaymentFacts) error {
+	if f.Stated != nil {
+		return nil
+	}
+	statements, err := a.allCopies(ctx, core.RentStated{}, f.Org)
+	*f = payment.WithStated(*f, statements)
+	return err
+}
+
+// listedRent returns what hosts have been told of an organisation's lists.
+func (a *asking) listedRent(ctx context.Context, org string) ([]*core.RentListed, error) {
+	statements, err := a.allCopies(ctx, core.RentListed{}, org)
+	return payment.LatestListed(statements), err
+}
+
+// planCopy is a [core.PlanCopied] with its text.
+type planCopy struct {
+	core.PlanCopied
+	going string
+}
+
+// lastPlanCopy returns nil if nothing has been copied about that guest of an agreement.
+func (a *asking) lastPlanCopy(ctx context.Context, agreement, guest core.ID) (*planCopy, error) {
+	all, err := a.copiesAbout(ctx, core.PlanCopied{}, agreement)
+	for _, e := range slices.Backward(all) {
+		if f := e.Fact.(*core.PlanCopied); f.Guest == guest {
+			text, err := a.s.text(ctx, a.querier, e.Ref)
+			return &planCopy{*f, text[core.FieldDescription]}, err
+		}
+	}
+	return nil, err
+}
+
+// ownPlanCopy is nil unless the user has to rely on a copy. A pastoral contact holds the plan itself.
+func (a *asking) ownPlanCopy(ctx context.Context, agreement, guest core.ID) (*planCopy, error) {
+	if !a.partial {
+		return nil, nil
+	}
+	last, err := a.lastPlanCopy(ctx, agreement, guest)
+	if last == nil || last.Reader != a.me.Person {
+		return nil, err
+	}
+	return last, err
+}
+
+// copiedTurnHours selects the hours of a volunteer's turn on pairing p, on a partial computer.
+const copiedTurnHours = `(SELECT nullif(c.hours, 0) FROM setting s CROSS JOIN copied c CROSS JOIN entry e ON e.id = c.entry
+	WHERE s.key = '` + settingPartial + `' AND c.about = p.id AND c.kind = 'plan.copied' ORDER BY e.clock DESC LIMIT 1)`

@@ -1,0 +1,138 @@
+package sqlite
+
+import (
+	"slices"
+
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/notice/coming"
+)
+
+// The copies of guests' plans come from the code that a host's or volunteer's own pages use. None is written once an
+// agreement has ended or its guest has moved in, because a change would then date a move.
+
+// openAgreement is one guest of a booking or pairing that has yet to happen.
+type openAgreement struct {
+	core.PlanCopied // without values
+	isStay          bool
+}
+
+func (c *copier) plansDue() (due []core.Draft, _ error) {
+	guests := map[core.ID]bool{}
+	for _, id := range c.changed.guests {
+		guests[id] = true
+	}
+	open, err := c.openAgreements()
+	for _, g := range open {
+		if g.Reader, err = c.readerOf(g.Reader); err != nil {
+			return nil, err
+		}
+		isChanged := c.changed.plans || c.changed.all || slices.Contains(c.changed.readers, g.Reader) || guests[g.Guest]
+		if !isChanged || g.Reader.IsZero() || !c.actsFor(g.Org) {
+			continue
+		}
+		drafts, err := c.planDue(g)
+		if err != nil {
+			return nil, err
+		}
+		due = append(due, drafts...)
+	}
+	return due, err
+}
+
+// openAgreements also returns a stay that has begun, if nothing has been copied about it yet.
+func (c *copier) openAgreements() ([]openAgreement, error) {
+	whose := "p.arrival IN " + myPeople
+	if c.changed.plans || c.changed.all || len(c.changed.readers) > 0 {
+		whose = "?1 IS NOT NULL"
+	} else if len(c.changed.guests) == 0 {
+		return nil, nil
+	}
+	return collect(c.ctx, c, `SELECT b.guest_org, b.id, p.arrival, ifnull(b.host, b.owner), 1
+		FROM booking b JOIN booking_person p ON p.booking = b.booking
+		WHERE `+whose+` AND b.state IN ({booking: requested, accepted, confirmed, arrived}) AND p.left_on IS NULL
+			AND b.ends > ?2 AND (b.deadline = 0 OR b.deadline >= ?3)
+			AND (b.arrived_on = 0 OR NOT EXISTS (SELECT 1 FROM copied WHERE about = b.id AND kind = ?4))
+		UNION ALL SELECT p.guest_org, p.id, p.arrival, o.volunteer, 0
+		FROM pairing p CROSS JOIN offer o ON o.offer = p.offer LEFT JOIN aggregate g ON g.subject = p.arrival LEFT JOIN arrival v ON v.arrival = g.id
+		WHERE `+whose+` AND (p.state = {pairing: asked} AND p.deadline >= ?3
+			OR p.state = {pairing: accepted} AND p.at > 0 AND max(p.at, ifnull(v.at, 0)) > ?3 - ?5)
+		ORDER BY 2, 3`, []any{list(c.changed.guests), c.today, c.now, core.PlanCopied{}.Kind(), day},
+		func(g *openAgreement) []any { return []any{&g.Org, &g.About, &g.Guest, &g.Reader, &g.isStay} })
+}
+
+// planDue drafts a copy if its values have changed. A confirmed stay always gets one, so that its host can tell that there
+// is no driver.
+func (c *copier) planDue(g openAgreement) ([]core.Draft, error) {
+	now := planCopy{PlanCopied: g.PlanCopied}
+	var isNeeded bool
+	var lastDay core.Date
+	var err error
+	if g.isStay {
+		isNeeded, err = c.readHostsPlan(&now)
+	} else {
+		lastDay, err = c.readVolunteersPlan(&now)
+	}
+	if err != nil {
+		return nil, err
+	}
+	was, err := c.lastPlanCopy(c.ctx, g.About, g.Guest)
+	if err != nil || was == nil && !isNeeded && now == (planCopy{PlanCopied: g.PlanCopied}) || was != nil && *was == now {
+		return nil, err
+	}
+	drafts := command.StatementDraft(&now.PlanCopied, now.going)
+	drafts[0].DeleteAfter = lastDay
+	return drafts, nil
+}
+
+func (c *copier) readHostsPlan(into *planCopy) (isConfirmed bool, _ error) {
+	plans, err := c.stayPlans(c.ctx, "b.id = ?", into.About)
+	if err != nil || len(plans) == 0 {
+		return false, err
+	}
+	p := plans[0]
+	if i := slices.IndexFunc(p.Guests, func(g coming.Guest) bool { return g.Arrival == into.Guest }); i >= 0 {
+		// Every lead can read a copy, so it must not show a stop. The host's computer applies its own orders.
+		g := p.Guests[i]
+		g.Pickup = coming.Pickup{Arranged: g.Pickup.Arranged}
+		if err := c.findDriver(c.ctx, &p, &g, func(core.ID) bool { return false }); err != nil {
+			return false, err
+		}
+		into.Driver, into.DriverInDoubt, into.DriverChanged = g.Pickup.DriverID, g.Pickup.InDoubt, g.Pickup.Changed
+	}
+	if p.State == coming.Asked {
+		row := bookings.BookingRow{Booking: into.About, Arrival: into.Guest, State: core.StateRequested}
+		err = c.fillTurn(c.ctx, &row)
+		into.TurnEnds = row.TurnEnds
+	}
+	if err == nil {
+		into.Elsewhere, err = c.sleepsElsewhereFirst(c.ctx, into.About, into.Guest, p.Dates.From)
+	}
+	return p.State == coming.Confirmed, err
+}
+
+// readVolunteersPlan also returns the last day on which the destination is needed.
+func (c *copier) readVolunteersPlan(into *planCopy) (core.Date, error) {
+	_, err := one(c.ctx, c, `SELECT `+turnHours+` FROM pairing p CROSS JOIN offer o ON o.offer = p.offer
+		WHERE p.id = ? AND p.state = {pairing: asked}`, []any{into.About}, &into.TurnHours)
+	if err != nil {
+		return 0, err
+	}
+	plans, err := c.helpPlans(c.ctx, "p.at > 0 AND p.id = ?", into.About)
+	if err != nil || len(plans) == 0 {
+		return 0, err
+	}
+	plan, err := c.publicPlan(c.ctx, into.Guest) // a volunteer must not be able to tell that a room is stopped
+	if err != nil {
+		return 0, err
+	}
+	at := plans[0].Time()
+	run := plan.Destination(at)
+	if run.Bed != nil && run.Bed.State == core.StateAccepted {
+		into.GoingUntil = run.Bed.Deadline
+	}
+	into.Redirected = plans[0].Guests[0].Redirected
+	into.going, err = c.describeDestination(c.ctx, run)
+	return min(max(at, plans[0].Meeting).Date()+1, core.MaxDate), err
+}

@@ -59,6 +59,7 @@ func TestEveryByteOfABundleCounts(t *testing.T) {
 	second := join(t, invited(t, first, host))
 	take(t, first, must(bundle(t, second, replication.Exporting{})))
 	take(t, second, must(bundle(t, first, replication.Exporting{})))
+	take(t, first, must(bundle(t, second, replication.Exporting{}))) // once admitted, it signs its joining
 	_, self, err := first.Identity(t.Context())
 	if err != nil {
 		t.Fatal(err)

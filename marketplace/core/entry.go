@@ -401,6 +401,7 @@ var kinds = func() map[string]kind {
 	add(of[DeviceReads](AggregateStatement, true))
 	add(of[VersionSeen](AggregateStatement, true))
 	add(of[KeysPassed](AggregateStatement, true))
+	add(of[EntriesSigned](AggregateStatement, true))
 	add(of[MemberLeft](AggregateStatement, true))
 	return m
 }()

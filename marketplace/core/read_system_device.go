@@ -122,7 +122,7 @@ func (s *System) Recovered() []Removal {
 // IsRecovery reports whether a device is the temporary one that the recovery file uses, rather than a computer that was
 // restored with it. It has the name of some registrar, who need not have had anything to do with it.
 func (s *System) IsRecovery(device DeviceID) bool {
-	const mostEntries = 4 // joining, one action with its date, and removing itself
+	const mostEntries = 5 // joining, one action with its date, removing itself, and signing those
 	d := s.Devices[device]
 	return d != nil && d.Root && d.Revoked && d.LastGood <= mostEntries &&
 		slices.ContainsFunc(s.removals, func(r Removal) bool { return r.Device == device && r.Ref.Device == device })

@@ -83,7 +83,7 @@ func (w *logWriter) performAll(ctx context.Context) error {
 // nextDuties returns the first kind of duty that has anything due.
 func (w *logWriter) nextDuties(ctx context.Context) ([]sealedDraft, error) {
 	kinds := []func(context.Context) ([]sealedDraft, error){
-		w.keptAwayDuties, w.duties, w.safetyDuties, w.callDuties, w.helpDuties, w.copyDuties,
+		w.keptAwayDuties, w.duties, w.safetyDuties, w.callDuties, w.helpDuties, w.copyDuties, w.signingDuties,
 	}
 	for _, kind := range kinds {
 		if due, err := kind(ctx); err != nil || len(due) > 0 {
@@ -132,6 +132,7 @@ type dutySource interface {
 
 func (w *logWriter) duties(ctx context.Context) ([]sealedDraft, error) {
 	if w.t.membersChanged && w.at.IsZero() {
+		w.t.signing.all = true
 		w.t.erasedDuties(ctx).everyone = true // this computer may have been updated, or may erase more now
 		w.t.contactDuties(ctx).everyone = true
 		if err := w.t.wakeNodeDuties(ctx); err != nil {

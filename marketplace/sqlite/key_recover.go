@@ -11,9 +11,9 @@ import (
 )
 
 // Recover uses the recovery file to make this device's user a registrar, for when no registrar can. The root key admits
-// a temporary device that writes three entries, which every version can read: it joins as a registrar, changes the
-// user's roles and removes itself. Recover fails with Refused if the user is already a registrar, with Invalid if the
-// file does not fit, and with NotAMember if this device is not a member.
+// a temporary device that joins as a registrar, changes the user's roles and removes itself. Recover fails with Refused
+// if the user is already a registrar, with Invalid if the file does not fit, and with NotAMember if this device is not a
+// member.
 func (s *Store) Recover(ctx context.Context, file, passphrase string) error {
 	return s.RecoverFrom(ctx, file, passphrase, core.DeviceID{}, 0)
 }
@@ -102,7 +102,7 @@ func (t *tx) removeStolen(ctx context.Context, rec identity.Recovery, stolen cor
 	})
 }
 
-// rootAct admits a temporary device with the root key. The device writes act's entries and then removes itself.
+// rootAct admits a temporary device with the root key. The device writes act's entries, removes itself and signs them.
 func (t *tx) rootAct(ctx context.Context, p *proof, act func(first core.Ref) []core.Draft) error {
 	d, err := identity.New()
 	if err != nil {
@@ -111,24 +111,34 @@ func (t *tx) rootAct(ctx context.Context, p *proof, act func(first core.Ref) []c
 	id := core.DeviceID(d.ID())
 	drafts := append([]core.Draft{{Subject: t.sys.ID, Fact: p.joined(t.meta.system, d)}}, act(core.Ref{Device: id, Seq: 2})...)
 	drafts = append(drafts, core.Draft{
-		Subject: t.sys.ID, Fact: &core.MemberRevokedV2{Device: id, LastGood: uint64(len(drafts) + 1), Reason: core.ReasonReplaced},
+		Subject: t.sys.ID, Fact: &core.MemberRevokedV2{Device: id, LastGood: uint64(len(drafts) + 2), Reason: core.ReasonReplaced},
 	})
 	w, err := oplog.NewWriter(d, t.meta.system, oplog.Tip{}, t.meta.clock)
 	if err != nil {
 		return err
 	}
 	run := &oplog.Run{Device: d.ID(), First: 1, Prev: t.meta.system}
-	for _, draft := range drafts {
-		fact := draft.Fact
-		facts, err := oplog.Marshal(fact)
-		if err != nil {
-			return err
+	var written []unsignedEntry
+	write := func(drafts []core.Draft) error {
+		for _, draft := range drafts {
+			fact := draft.Fact
+			facts, err := oplog.Marshal(fact)
+			if err != nil {
+				return err
+			}
+			l, err := w.Append(t.now, oplog.Draft{Kind: fact.Kind(), Version: uint32(fact.Version()), Subject: oplog.ID(draft.Subject), Facts: facts})
+			if err != nil {
+				return err
+			}
+			run.Records, written = append(run.Records, oplog.Record{Body: l.Body}), append(written, unsignedEntry{row: rowID(0, l.Seq), body: l.Body})
 		}
-		l, err := w.Append(t.now, oplog.Draft{Kind: fact.Kind(), Version: uint32(fact.Version()), Subject: oplog.ID(draft.Subject), Facts: facts})
-		if err != nil {
-			return err
-		}
-		run.Records = append(run.Records, oplog.Record{Body: l.Body})
+		return nil
+	}
+	if err := write(drafts); err != nil {
+		return err
+	}
+	if err := write(signEntries(d, t.meta.system, id, written)); err != nil {
+		return err
 	}
 	heads, err := w.Heads()
 	if err != nil {

@@ -136,7 +136,8 @@ func needsNoReissue(fact core.Fact) bool {
 	switch fact.(type) {
 	case *core.SystemFounded, *core.MemberJoined, *core.KeeperBegan, *core.OfferBegan, *core.RingGranted, *core.LogHeld, *core.NodePlaced,
 		*core.MemberCalled, *core.NodeReady, *core.AddressCopied, *core.ContactShared, *core.DeviceUpdated,
-		*core.DeviceReads, *core.VersionSeen, *core.KeysPassed, *core.RentStated, *core.RentListed, *core.PlanCopied:
+		*core.DeviceReads, *core.VersionSeen, *core.KeysPassed, *core.RentStated, *core.RentListed, *core.PlanCopied,
+		*core.EntriesSigned:
 		return true
 	}
 	return false

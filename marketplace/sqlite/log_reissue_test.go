@@ -347,7 +347,7 @@ func TestTwoNewKeysOffline(t *testing.T) {
 			for range 2 {
 				reissued(t, host)
 			}
-			if _, ok, err := founder.Admit(ctx, []*oplog.Run{firstRun(t, host)}); !ok || err != nil {
+			if _, ok, err := founder.Admit(ctx, storetest.Must(host.Proof(ctx, 1))); !ok || err != nil {
 				t.Fatalf("the key is not let in (%v)", err)
 			}
 			computers, err := founder.Members(ctx)
@@ -521,7 +521,7 @@ func TestRenewKeepsACalendarThatWaits(t *testing.T) {
 	}
 	before := ownLength(t, node)
 	expect.Equal(t, reissued(t, node).Rooms, 1)
-	if n := ownLength(t, node); n != 2 { // that it joins, and that it keeps the room
+	if n := ownLength(t, node); n != 3 { // that it joins, its signature, and that it keeps the room
 		t.Errorf("it wrote %d entries, and %d before", n, before)
 	}
 	storetest.Exchange(t, founder, host)
@@ -533,7 +533,7 @@ func TestRenewKeepsACalendarThatWaits(t *testing.T) {
 			t.Errorf("at the %s it is %v, holding %v, kept here %v (%v)", name, b.State, b.Fold.Held, b.KeptHere, err)
 		}
 	}
-	if n := ownLength(t, node); n != 3 { // and that it has begun
+	if n := ownLength(t, node); n != 4 { // and that it has begun
 		t.Errorf("with all that was promised it has written %d entries", n)
 	}
 }

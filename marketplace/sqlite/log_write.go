@@ -198,6 +198,9 @@ func (t *tx) add(ctx context.Context, device int64, l *oplog.Link, d decoded) er
 	if _, ok := e.entry.Fact.(*core.MemberDated); ok {
 		t.dated = append(t.dated, e.entry.Ref)
 	}
+	if e.entry.Ref.Device == t.meta.self {
+		t.signing.noteOwn(&e)
+	}
 	a, err := t.ensureAggregate(ctx, &e)
 	if err != nil {
 		return err

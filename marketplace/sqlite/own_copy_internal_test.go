@@ -15,6 +15,7 @@ import (
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite/db"
 	"settle.example/settle/sync/identity"
+	"settle.example/settle/sync/oplog"
 )
 
 // This is the rule in OWN_COPY.md, written plainly: it reads every entry. Tests use it to make partial computers.
@@ -94,6 +95,12 @@ func (t *tx) dropEntries(ctx context.Context, rows []int64) error {
 		t.exec(ctx, "DELETE FROM head WHERE device IN (SELECT id FROM device WHERE "+loose+")", list(own)),
 		t.exec(ctx, "UPDATE device SET seq = 0, hash = zeroblob(32), clock = 0, anchor = 0, since = 0 WHERE "+loose, list(own)),
 		t.dropEmpty(ctx), t.set(ctx, settingPartial, "yes"))
+}
+
+// SystemOf returns the ID of a store's system.
+func SystemOf(ctx context.Context, s *Store) (oplog.Hash, error) {
+	m, err := get(ctx, s.readers.look, func(q querier) (meta, error) { return readMeta(ctx, q) })
+	return m.system, err
 }
 
 // StateOf returns the hash of a folded record.
@@ -350,6 +357,8 @@ func (r *ownRule) classOfStatement(e *storedEntry) string {
 	case *core.MemberContact:
 		p := r.sys.Persons[f.Person]
 		return when(r.mine[f.Person] || r.helpsSupported(f.Person) || p != nil && p.EverHeld(core.RoleLead|core.RoleCoordinator), "public")
+	case *core.EntriesSigned:
+		return when(slices.ContainsFunc(f.Seqs, func(seq uint64) bool { return r.chosen[core.Ref{Device: f.Of, Seq: seq}] != "" }), "signature")
 	case *core.MemberLeft:
 		return when(r.members[f.Person], "system")
 	case *core.MemberErased:

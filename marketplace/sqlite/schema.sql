@@ -587,3 +587,11 @@ CREATE TABLE copied (
     entry     INTEGER NOT NULL
 ) STRICT;
 CREATE INDEX copied_about ON copied (about, kind);
+
+-- The entries that statements of kind entries.signed cover.
+CREATE TABLE signed (
+    entry     INTEGER NOT NULL,
+    statement INTEGER NOT NULL,
+    signer    INTEGER NOT NULL, -- a device's number
+    PRIMARY KEY (entry, statement)
+) STRICT, WITHOUT ROWID;

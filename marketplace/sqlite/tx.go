@@ -64,6 +64,7 @@ type tx struct {
 	safety         safety.Changes         // for safetyDuties
 	safetyCache    *safetyCache
 	copies         copyChanges // for copyDuties
+	signing        signing     // for signingDuties
 
 	decrypted map[openedKey]map[core.Field]string // see keepDecrypted
 }

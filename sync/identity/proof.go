@@ -8,11 +8,13 @@ import (
 	"settle.example/settle/sync/oplog"
 )
 
-// The domain tags of proofs. What follows each is of fixed length.
+// The domain tags of proofs. What follows each is of fixed length, apart from the last part.
 const (
 	tagInvitation = "settle/invitation-use/1"
 	tagSuccessor  = "settle/successor/1"
 	tagRootAct    = "settle/root-act/1"
+	tagEntrySum   = "settle/entry-sum/1"
+	tagEntries    = "settle/entries/1"
 )
 
 // UseInvitation signs, with the one-use key that an invitation holds, that the device uses it:
@@ -54,6 +56,21 @@ func CheckRootAct(root PublicKey, system oplog.Hash, device oplog.DeviceID, seq 
 func rootAct(system oplog.Hash, device oplog.DeviceID, seq uint64, act []byte) []byte {
 	sum := sha256.Sum256(act)
 	return proof(tagRootAct, system, device[:], binary.BigEndian.AppendUint64(nil, seq), sum[:])
+}
+
+// SumOfEntry identifies an entry without the rest of its log: SHA-256 of
+// "settle/entry-sum/1" ‖ system ‖ device ‖ seq as 8 bytes, big-endian ‖ body.
+func SumOfEntry(system oplog.Hash, device oplog.DeviceID, seq uint64, body []byte) [32]byte {
+	return sha256.Sum256(proof(tagEntrySum, system, device[:], binary.BigEndian.AppendUint64(nil, seq), body))
+}
+
+// SignEntries signs some results of [SumOfEntry]: "settle/entries/1" ‖ system ‖ the sums in order.
+func SignEntries(signer *Device, system oplog.Hash, sums [][32]byte) oplog.Signature {
+	message := proof(tagEntries, system)
+	for _, sum := range sums {
+		message = append(message, sum[:]...)
+	}
+	return signer.signing.sign(message)
 }
 
 func proof(tag string, system oplog.Hash, parts ...[]byte) []byte {

@@ -78,7 +78,7 @@ func TestTheCheckSaysThatAllIsWellOrWhatIsDamaged(t *testing.T) {
 	s.RejectChanges("Ann Lee")
 	desk := show(s, s.Founder, m)
 	uitest.Picture(t, desk, "settings")
-	uitest.Wants(t, desk.Page(), "Not all changes have been applied. 2 changes are recorded as rejected.")
+	uitest.Wants(t, desk.Page(), "Not all changes have been applied. 3 changes are recorded as rejected.")
 	uitest.Press(t, desk, "Check now")
 	uitest.Wants(t, desk.Page(), "No problems found. Changes checked: 4217.")
 	m.damaged = []string{"An entry of 3 October 2026 was changed after it was signed."}

@@ -66,7 +66,7 @@ func TestItSaysWhichChangesAreNotApplied(t *testing.T) {
 	sendNewerChange(s, tom)
 
 	desk := openOn(s, s.Founder)
-	uitest.Wants(t, desk.Page(), "Waiting to be applied: 1 change", "Rejected: 2 changes", "Update needed: 1 change")
+	uitest.Wants(t, desk.Page(), "Waiting to be applied: 1 change", "Rejected: 3 changes", "Update needed: 1 change")
 	uitest.Find(desk.Page(), func(l *xwidget.Link) bool { return l.Text == "View change" }).Tapped(nil)
 	uitest.Wants(t, desk.Sheets[0].Content, "Tom Okafor, 5 January 2027",
 		"This change relates to a booking. Settle will apply it automatically when the missing information arrives from another computer.")

@@ -29,7 +29,8 @@ func (s *Scheme) DoubleBook(room, request core.ID) {
 	s.Do(s.Founder, bookings.AcceptBooking{Booking: request, Via: core.ViaPhone})
 }
 
-// RejectChanges adds a host, whose computer adds a home after it has been removed. That gives 2 rejected changes.
+// RejectChanges adds a host, whose computer adds a home after it has been removed. That gives 3 rejected changes: the
+// home, her key for it and the key's signature.
 func (s *Scheme) RejectChanges(name string) {
 	s.T.Helper()
 	host := s.Join(name, s.Founder.Org, core.RoleHost)

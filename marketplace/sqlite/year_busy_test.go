@@ -117,6 +117,7 @@ type week struct {
 	saved         map[string]int // by command
 
 	recordsNothing *colleague // a lead, or nil
+	ownCopies      bool       // see TestOwnCopies
 
 	noRelay bool
 	telling bool // the clock stands still, so that no deadline passes halfway through
@@ -337,7 +338,7 @@ func (w *week) save(by *colleague, cmd command.Command) (command.Receipt, error)
 	if !w.telling {
 		w.clock.Time = w.clock.Time.Add(5 * time.Second)
 	}
-	r, err := by.store.Do(w.t.Context(), cmd)
+	r, err := w.run(by, cmd)
 	if err != nil && core.CodeOf(err) == "internal" {
 		w.t.Fatalf("%s: %s: %v", by.name, w.describe(cmd), err)
 	}
@@ -439,6 +440,10 @@ func (w *week) check() {
 	w.shareAll()
 	w.diary = append(w.diary, "All computers share")
 	defer w.holdClock()()
+	if w.ownCopies {
+		w.checkOwnCopies()
+		return
+	}
 	w.checkKeptAway(w.sendEmails())
 	desks := map[string]*leadDesk{}
 	for _, org := range weekTrusts {

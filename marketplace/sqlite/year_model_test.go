@@ -64,7 +64,8 @@ func newWeekModel() weekModel {
 
 // colleague is one record of a member.
 type colleague struct {
-	removed bool // their computer was, but they are still a member
+	removed  bool // their computer was, but they are still a member
+	wasStaff bool // before their roles changed
 
 	id               core.ID
 	name, org, phone string
@@ -262,6 +263,7 @@ func (w *week) noteMember(command command.Command, r command.Receipt) {
 	case amend.SetContact:
 		w.record(c.Person).phone = *c.Phone
 	case members.ChangeRoles:
+		w.record(c.Person).wasStaff = w.record(c.Person).wasStaff || w.record(c.Person).isStaff()
 		w.record(c.Person).org, w.record(c.Person).roles = c.Org, c.Roles
 	case leaver.Leave:
 		w.noteLeaver(c.Person)

@@ -285,7 +285,11 @@ func (y *demoYear) tax(t *testing.T) {
 			t.Errorf("the tax page of %s says %v, want %v", host, got, want)
 		}
 		f := nights.Filter{By: nights.ByMonth}
-		if !slices.Equal(must(s.Nights(t.Context(), f)), must(y.store.Nights(t.Context(), f))) {
+		if report, err := s.Nights(t.Context(), f); !must(s.Me(t.Context())).Roles.Has(core.FullRoles) {
+			if core.CodeOf(err) != core.NotAllowed {
+				t.Errorf("%s can read the scheme's report (%v)", host, err)
+			}
+		} else if !slices.Equal(must(report, err), must(y.store.Nights(t.Context(), f))) {
 			t.Errorf("the computer of %s has another report", host)
 		}
 	}

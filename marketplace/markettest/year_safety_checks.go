@@ -134,7 +134,8 @@ func (y *year) checkDisplaced(c *colleague, affairs core.Affairs, stopped []*col
 	}
 }
 
-var onlyIDs = regexp.MustCompile(`^(order|([0-9a-f]{16,}(:\d+)?\s?)*)$`)
+// onlyIDs also matches the time of the stop, which its first entry shows to every full computer.
+var onlyIDs = regexp.MustCompile(`^(order|\d{10}|([0-9a-f]{16,}(:\d+)?\s?)*)$`)
 
 // checkHidden checks that a colleague can read no words of a stop, an incident or a guest's answers about themselves.
 func (y *year) checkHidden(c *colleague, w Written, opened []string) {

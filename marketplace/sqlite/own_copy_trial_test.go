@@ -234,9 +234,9 @@ var (
 	// mayDiffer matches what a partial copy is meant to lack.
 	mayDiffer = regexp.MustCompile(strings.Join([]string{
 		// Changes to a guest's landing, lead or trust after her booking or pickup has ended.
-		`^PastPlan\.(Guests\.|Lead)`, `^PastBookingDetail\.(Fold\.Dues|RTRFrom)`, `^PastConversation\.Reader$`, `^PastBriefingFor\.Readers$`,
-		// For a pastoral contact, how busy their guest's volunteer is with other people.
-		`^OtherOffer\.(.*Taken|(OfferRow\.)?State)$`,
+		`^PastPlan\.(Guests\.|Lead)`, `^Past(Other)?BookingDetail\.(Fold\.Dues|RTRFrom)`, `^PastConversation\.Reader$`, `^PastBriefingFor\.Readers$`,
+		// For a pastoral contact, how busy their guest's volunteer or room is with other people.
+		`^OtherOffer\.(.*Taken|(OfferRow\.)?State)$`, `^OtherBookingDetail\.Turn\.Overtaken$`,
 	}, "|"))
 	// heldBack matches the copied values that stay as they were for someone who is stopped.
 	heldBack = regexp.MustCompile(`\.(AnswerBy|TurnEnds|Destination|Going|Redirected|Pickup\.\w+|Coming\.(Task\.Detail|Lines\.Value))$`)
@@ -367,7 +367,7 @@ func (w *week) answersOf(c *colleague, s *sqlite.Store) (all []answer) {
 	}
 	for _, b := range where(w.stays(), func(b weekStay) bool { return b.State != core.StateDraft }) {
 		past := pastUnless(b.StateAt(w.now()).Open())
-		ask(past + "BookingDetail")(s.BookingDetail(ctx, b.ID))
+		ask(past + map[bool]string{true: "BookingDetail", false: "OtherBookingDetail"}[w.hostOf(b.room) == c])(s.BookingDetail(ctx, b.ID))
 		isUnused := past != "" && b.ArrivedOn.IsZero() // HostRent still covers any rent
 		if !isUnused && (w.hostOf(b.room) == c || slices.ContainsFunc(b.Facts.People, func(id core.ID) bool { return w.guest(id).Pastoral() == c.id })) {
 			ask(past + "WhoPays")(s.WhoPays(ctx, b.ID))

@@ -108,7 +108,7 @@ var rules = append(floorRules(), []rule{
 		why: "gossip only hints; behind one package it can be changed without touching what is true",
 	},
 	{
-		from: []string{"~/app/screen/...", "~/app/ui/..."}, except: []string{"~/app/screen/smallscheme"},
+		from: []string{"~/app/screen/...", "~/app/ui/..."}, except: []string{"~/app/ui/uitest/smallscheme"},
 		never: []string{store, "~/sync/...", "database/sql/...", sqlite, memberlist}, direct: []string{"net", "net/http/...", "os/exec"},
 		why: "a screen asks through the small interface it declares: it never waits for a query or a network of its own",
 	},

@@ -3,7 +3,7 @@ package payment_test
 import (
 	"testing"
 
-	"settle.example/settle/app/screen/smallscheme"
+	"settle.example/settle/app/ui/uitest/smallscheme"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/core"

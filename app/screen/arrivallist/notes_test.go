@@ -4,7 +4,7 @@ import (
 	"slices"
 	"testing"
 
-	"settle.example/settle/app/screen/smallscheme"
+	"settle.example/settle/app/ui/uitest/smallscheme"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/command"

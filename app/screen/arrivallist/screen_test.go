@@ -11,9 +11,9 @@ import (
 
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/screen/arrivallist"
-	"settle.example/settle/app/screen/smallscheme"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/uitest"
+	"settle.example/settle/app/ui/uitest/smallscheme"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/arrivals"

@@ -6,8 +6,8 @@ import (
 	"testing"
 
 	"settle.example/settle/app/screen/callsheet"
-	"settle.example/settle/app/screen/smallscheme"
 	"settle.example/settle/app/ui/uitest"
+	"settle.example/settle/app/ui/uitest/smallscheme"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/arrivals"

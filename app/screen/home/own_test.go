@@ -6,10 +6,10 @@ import (
 	"testing"
 
 	"settle.example/settle/app/screen/home"
-	"settle.example/settle/app/screen/smallscheme"
 	"settle.example/settle/app/screen/volunteering"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/cards"
+	"settle.example/settle/app/ui/uitest/smallscheme"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/amend"
 	"settle.example/settle/marketplace/bookings"

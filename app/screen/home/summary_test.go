@@ -7,11 +7,11 @@ import (
 	"testing"
 
 	"settle.example/settle/app/screen/home"
-	"settle.example/settle/app/screen/smallscheme"
 	"settle.example/settle/app/screen/volunteering"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/forms"
 	"settle.example/settle/app/ui/uitest"
+	"settle.example/settle/app/ui/uitest/smallscheme"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/arrivals"

@@ -5,8 +5,8 @@ import (
 
 	"fyne.io/fyne/v2"
 
-	"settle.example/settle/app/screen/smallscheme"
 	"settle.example/settle/app/ui/uitest"
+	"settle.example/settle/app/ui/uitest/smallscheme"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"

@@ -6,9 +6,9 @@ import (
 
 	"settle.example/settle/app/screen/listroom"
 	"settle.example/settle/app/screen/myrooms"
-	"settle.example/settle/app/screen/smallscheme"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/uitest"
+	"settle.example/settle/app/ui/uitest/smallscheme"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/core"

@@ -10,9 +10,9 @@ import (
 	"fyne.io/fyne/v2"
 
 	"settle.example/settle/app/screen/nightsreport"
-	"settle.example/settle/app/screen/smallscheme"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/uitest"
+	"settle.example/settle/app/ui/uitest/smallscheme"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/arrivals"

@@ -3,9 +3,9 @@ package offer_test
 import (
 	"testing"
 
-	"settle.example/settle/app/screen/smallscheme"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/uitest"
+	"settle.example/settle/app/ui/uitest/smallscheme"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/arrivals"

@@ -6,9 +6,9 @@ import (
 	"testing"
 	"time"
 
-	"settle.example/settle/app/screen/smallscheme"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/uitest"
+	"settle.example/settle/app/ui/uitest/smallscheme"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/amend"
 	"settle.example/settle/marketplace/arrivals"

@@ -6,10 +6,10 @@ import (
 	"time"
 
 	"settle.example/settle/app/screen/payments"
-	"settle.example/settle/app/screen/smallscheme"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/forms"
 	"settle.example/settle/app/ui/uitest"
+	"settle.example/settle/app/ui/uitest/smallscheme"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/bookings"

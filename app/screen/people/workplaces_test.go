@@ -3,7 +3,7 @@ package people_test
 import (
 	"testing"
 
-	"settle.example/settle/app/screen/smallscheme"
+	"settle.example/settle/app/ui/uitest/smallscheme"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
 )

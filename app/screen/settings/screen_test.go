@@ -6,9 +6,9 @@ import (
 	"testing"
 
 	"settle.example/settle/app/screen/settings"
-	"settle.example/settle/app/screen/smallscheme"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/uitest"
+	"settle.example/settle/app/ui/uitest/smallscheme"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace/computer"
 	"settle.example/settle/marketplace/sqlite/storetest"

@@ -7,8 +7,8 @@ import (
 	"time"
 
 	"settle.example/settle/app/screen/sharing"
-	"settle.example/settle/app/screen/smallscheme"
 	"settle.example/settle/app/ui/uitest"
+	"settle.example/settle/app/ui/uitest/smallscheme"
 	"settle.example/settle/internal/test/expect"
 )
 

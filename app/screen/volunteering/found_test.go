@@ -3,8 +3,8 @@ package volunteering_test
 import (
 	"testing"
 
-	"settle.example/settle/app/screen/smallscheme"
 	"settle.example/settle/app/ui"
+	"settle.example/settle/app/ui/uitest/smallscheme"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/core"
 )

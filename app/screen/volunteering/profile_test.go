@@ -4,8 +4,8 @@ import (
 	"slices"
 	"testing"
 
-	"settle.example/settle/app/screen/smallscheme"
 	"settle.example/settle/app/ui/uitest"
+	"settle.example/settle/app/ui/uitest/smallscheme"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/core"

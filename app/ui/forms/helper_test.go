@@ -8,9 +8,9 @@ import (
 
 	"settle.example/settle/app/screen/arrival"
 	"settle.example/settle/app/screen/matching"
-	"settle.example/settle/app/screen/smallscheme"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/uitest"
+	"settle.example/settle/app/ui/uitest/smallscheme"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/amend"

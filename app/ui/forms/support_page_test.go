@@ -5,9 +5,9 @@ import (
 
 	"fyne.io/fyne/v2"
 
-	"settle.example/settle/app/screen/smallscheme"
 	"settle.example/settle/app/ui/forms"
 	"settle.example/settle/app/ui/uitest"
+	"settle.example/settle/app/ui/uitest/smallscheme"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/command"

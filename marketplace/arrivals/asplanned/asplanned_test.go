@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"settle.example/settle/app/screen/smallscheme"
+	"settle.example/settle/app/ui/uitest/smallscheme"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/arrivals/asplanned"

@@ -10,8 +10,8 @@ import (
 	"testing"
 	"time"
 
-	"settle.example/settle/app/screen/smallscheme"
 	"settle.example/settle/app/setup"
+	"settle.example/settle/app/ui/uitest/smallscheme"
 	"settle.example/settle/assets"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/arrivals"

@@ -125,8 +125,11 @@ func (a *asking) fillHostsProblem(ctx context.Context, r *bookings.BookingRow) e
 		guest, row, guestErr := plannedArrival(ctx, a, id)
 		beds, bedsErr := storeIndex{ctx, a}.BedsOf(id)
 		own := slices.IndexFunc(beds, func(b command.PlannedBed) bool { return b.Booking == r.Booking })
-		if err := cmp.Or(guestErr, bedsErr); err != nil || row == 0 || own < 0 {
+		if err := cmp.Or(guestErr, bedsErr); err != nil {
 			return err
+		}
+		if row == 0 || own < 0 { // their record has not arrived, but a sharer's may have
+			continue
 		}
 		if g := guests.ProblemForHost(&guest, beds[own], a.now); g.Kind != 0 && (r.Gap.Kind == 0 || g.Kind < r.Gap.Kind) {
 			r.Gap = g

@@ -58,7 +58,7 @@ func sidesToTell(r *core.Room, sys *core.System, b *core.Booking, writer core.Ac
 func announce(v command.View, booking core.ID) (drafts []core.Draft, _ error) {
 	r, b, err := BookingOf(v, booking)
 	if core.CodeOf(err) == core.NotFound {
-		return announceToVolunteer(v, booking)
+		return addressToVolunteer(v, booking)
 	} else if err != nil {
 		return nil, err
 	}
@@ -80,8 +80,8 @@ func announce(v command.View, booking core.ID) (drafts []core.Draft, _ error) {
 	return drafts, nil
 }
 
-// announceToVolunteer tells nobody, because pairings have no page for messages. It says whose computer needs the letter.
-func announceToVolunteer(v command.View, pairing core.ID) ([]core.Draft, error) {
+// addressToVolunteer says whose computer needs a letter. It tells nobody, because pairings have no page for messages.
+func addressToVolunteer(v command.View, pairing core.ID) ([]core.Draft, error) {
 	o, err := v.OfferOfPairing(pairing)
 	if err != nil || o.Facts.Volunteer == v.Actor().Person {
 		return nil, command.UnlessMissing(err)

@@ -100,11 +100,14 @@ func (s *Store) WrittenBefore(ctx context.Context, device core.DeviceID, at core
 
 // clockBefore returns the clock that a new entry must follow, besides that of its log: the latest of its subject or,
 // for a system entry, of its dependencies. Folds never compare the clocks of two subjects, so a device with a fast
-// clock does not end deadlines elsewhere.
+// clock does not end deadlines elsewhere. A copied value also follows the copies that it replaces.
 func (t *tx) clockBefore(ctx context.Context, d core.Draft) (oplog.Clock, error) {
 	subject := core.RecordOf(d.Subject, d.Fact)
 	if refs := t.sys.Follows(d.Fact); len(refs) > 0 || subject.IsZero() || subject == t.sys.ID {
-		var last oplog.Clock
+		last, err := t.lastCopyClock(ctx, d.Fact)
+		if err != nil {
+			return 0, err
+		}
 		for _, ref := range append(refs, t.sys.Empowers(t.meta.self, d.Fact)...) {
 			row, err := entryRow(ctx, t, ref)
 			if err != nil {

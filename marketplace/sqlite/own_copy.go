@@ -7,6 +7,7 @@ import (
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/payment"
+	"settle.example/settle/sync/oplog"
 )
 
 // A partial computer holds only its owner's records. Where a page needs a value from someone else's, it reads the copy
@@ -55,6 +56,16 @@ func projectCopied(ctx context.Context, t *tx, a *aggregate, e *core.Entry) (own
 	}
 	return true, t.exec(ctx, "INSERT OR REPLACE INTO copied (statement, about, kind, hours, entry) VALUES (?, ?, ?, ?, ?)",
 		a.id, about, e.Kind, hours, entry)
+}
+
+// lastCopyClock is zero unless a fact is a copy, and there are others about its agreement. The newest counts, so without it
+// a computer with a slower clock could not correct one.
+func (t *tx) lastCopyClock(ctx context.Context, fact core.Fact) (last oplog.Clock, err error) {
+	if about := copiedFor(fact); !about.IsZero() {
+		_, err = one(ctx, t, `SELECT ifnull(max(e.clock), 0) FROM copied c CROSS JOIN entry e ON e.id = c.entry
+			WHERE c.about = ? AND c.kind = ?`, []any{about, fact.Kind()}, &last)
+	}
+	return last, err
 }
 
 // copiesAbout returns the statements of one kind about some bookings or pairings, oldest first.

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/arrivals"
@@ -235,6 +236,17 @@ type wrongCopy struct{ core.RentStated }
 
 func (c wrongCopy) Decide(command.View) ([]core.Draft, error) {
 	return []core.Draft{{Fact: &c.RentStated}}, nil
+}
+
+func TestALeadWithASlowerClockCanCorrectACopy(t *testing.T) {
+	k := stayWithHana(t)
+	right := ownPays(t, k.Hana, k.WithHana)
+	k.Clock.Time = k.Clock.Time.Add(time.Minute)
+	storetest.Do(t, k.Coordinator, wrongCopy{core.RentStated{Org: "RXX", Booking: k.WithHana, Guests: []core.EarlierNights{{Guest: k.Guest, Nights: 9}}}})
+	k.Clock.Time = k.Clock.Time.Add(-time.Minute)
+	storetest.Carry(t, k.Coordinator, k.Lead)
+	storetest.Carry(t, k.Lead, k.Hana)
+	expect.Equal(t, ownPays(t, k.Hana, k.WithHana), right)
 }
 
 func TestLeadsStopCorrectingEachOther(t *testing.T) {

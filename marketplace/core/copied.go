@@ -1,5 +1,7 @@
 package core
 
+import "slices"
+
 // These statements give a host or volunteer the few values that they need from other people's records, so that their
 // computer need not hold those. Leads' computers write them as a duty. No fold reads them, and the newest counts.
 
@@ -10,18 +12,19 @@ type RentStated struct {
 	Guests  []EarlierNights `cbor:"3,keyasint,omitempty"` // without those who have had nothing
 
 	PayerChanged Instant `cbor:"4,keyasint,omitzero"` // when who pays last changed, which can depend on those stays
+
+	AsBooked []EarlierNights `cbor:"5,keyasint,omitempty"` // if no landing were late, for the guests for whom that differs
 }
 
 // EarlierNights is what one guest had before a stay. It names no booking or room.
 type EarlierNights struct {
 	Guest  ID     `cbor:"1,keyasint"`
 	Nights int    `cbor:"2,keyasint,omitzero"`  // that count towards those that the trust pays for
-	Booked int    `cbor:"3,keyasint,omitzero"`  // the same, if no landing were late
-	From   Date   `cbor:"4,keyasint,omitzero"`  // the night whose default applies to them, if that is before the stay
-	Org    string `cbor:"5,keyasint,omitempty"` // their trust on that night
+	From   Date   `cbor:"3,keyasint,omitzero"`  // the night whose default applies to them, if that is before the stay
+	Org    string `cbor:"4,keyasint,omitempty"` // their trust on that night
 
-	Carried   PaymentTerms `cbor:"6,keyasint,omitzero"` // what is left of the terms in a [TermsCarried]
-	CarriedAt Clock        `cbor:"7,keyasint,omitzero"` // of that entry
+	Carried   PaymentTerms `cbor:"5,keyasint,omitzero"` // what is left of the terms in a [TermsCarried]
+	CarriedAt Clock        `cbor:"6,keyasint,omitzero"` // of that entry
 }
 
 // Kind implements [Fact].
@@ -35,8 +38,8 @@ func (f *RentStated) OwnerOrg() string { return f.Org }
 
 // Valid bounds the nights, so that no date overflows.
 func (f *RentStated) Valid(Date) bool {
-	for _, g := range f.Guests {
-		if min(g.Nights, g.Booked) < 0 || max(g.Nights, g.Booked) > int(MaxDate) || !g.Carried.Valid() {
+	for _, g := range slices.Concat(f.Guests, f.AsBooked) {
+		if g.Nights < 0 || g.Nights > int(MaxDate) || !g.Carried.Valid() {
 			return false
 		}
 	}

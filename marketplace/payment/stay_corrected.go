@@ -43,10 +43,9 @@ func (s Stay) AsRecorded() Stay {
 	for i := range s.guests {
 		elsewhere := slices.Clone(s.guests[i].elsewhere)
 		for j := range elsewhere {
-			other := &elsewhere[j]
-			other.nights.From, other.empty = other.nights.From-core.Date(other.empty), 0
+			elsewhere[j].nights = elsewhere[j].booked
 		}
-		s.guests[i].elsewhere, s.guests[i].earlier.Nights = elsewhere, s.guests[i].earlier.Booked
+		s.guests[i].elsewhere, s.guests[i].earlier = elsewhere, s.guests[i].asBooked
 	}
 	if !s.Booking.IsZero() {
 		s.resolve()

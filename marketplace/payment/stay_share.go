@@ -25,6 +25,7 @@ type sharer struct {
 	// Paid nights are counted over all a person's rooms, so that moving does not start them again.
 	elsewhere []otherStay
 	earlier   core.EarlierNights // what those add up to
+	asBooked  core.EarlierNights // the same if no landing were late, on a computer that is only told the sums
 }
 
 // otherStay is a guest's nights on another booking with the same trust. An imported stay has no booking.
@@ -32,7 +33,7 @@ type otherStay struct {
 	booking core.ID
 	org     string
 	nights  core.Range
-	empty   int // booked nights before those, which a late landing will leave out once the arrival is recorded
+	booked  core.Range // with any that a late landing will leave out once the arrival is recorded
 }
 
 var allNights = core.Range{From: core.MinDate, To: core.MaxDate}
@@ -44,7 +45,7 @@ func (s *Stay) seat(b *Booking, bookingsOf func(core.ID) []*Booking) {
 		if s.facts.Stated == nil {
 			g.elsewhere = s.otherStays(id, bookingsOf(id))
 		} else {
-			g.earlier = s.statedFor(id)
+			g.earlier, g.asBooked = s.statedFor(id)
 		}
 		if g.leaves > s.nights.From {
 			s.guests = append(s.guests, g)
@@ -59,12 +60,11 @@ func (s *Stay) otherStays(guest core.ID, booked []*Booking) (all []otherStay) {
 		}
 		if s.facts.OrgOn(other.GuestOrg, s.nights.From) == s.facts.OrgOn(s.org, s.nights.From) {
 			paid := bookings.StayDaysOfRow(&other.BookingRow, other.Dues).Paid
-			empty := int(paid.From - nightsOf(&other.BookingRow).From)
-			all = append(all, otherStay{other.Booking, other.GuestOrg, bookings.OwnNights(paid, guest, other.Left), empty})
+			all = append(all, otherStay{other.Booking, other.GuestOrg, bookings.OwnNights(paid, guest, other.Left), other.NightsUsed(guest)})
 		}
 	}
 	for _, nights := range s.facts.ImportedNights[guest] {
-		all = append(all, otherStay{org: s.org, nights: nights})
+		all = append(all, otherStay{org: s.org, nights: nights, booked: nights})
 	}
 	return all
 }
@@ -94,6 +94,8 @@ func (s *Stay) findTerms(g *sharer) {
 	agreed := s.facts.Agreed(s.Booking, g.id)
 	g.carried = agreed.First != s.Booking && agreed.Terms.Payer != core.PayerUnset
 	switch {
+	case g.carried && g.earlier.CarriedAt != 0: // stated, so the nights used have been taken off
+		g.terms = g.earlier.Carried.Less(0, s.nights.From)
 	case g.carried:
 		var used []core.Range
 		for _, other := range g.elsewhere {

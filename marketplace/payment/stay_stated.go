@@ -14,17 +14,23 @@ import (
 func (s Stay) Stated() *core.RentStated {
 	stated, asBooked := &core.RentStated{Org: s.org, Booking: s.Booking, PayerChanged: s.PayerChanged()}, s.AsRecorded()
 	for i, g := range s.guests {
-		earlier := g.earlier
-		earlier.Booked = asBooked.guests[i].earlier.Nights
-		if earlier.CarriedAt = s.carriedAt(g.id); g.carried {
-			earlier.Carried = g.terms
-		}
-		if earlier != (core.EarlierNights{}) {
-			earlier.Guest = g.id
+		earlier, booked := s.earlierOf(&g), asBooked.earlierOf(&asBooked.guests[i])
+		if earlier != (core.EarlierNights{Guest: g.id}) {
 			stated.Guests = append(stated.Guests, earlier)
+		}
+		if booked != earlier {
+			stated.AsBooked = append(stated.AsBooked, booked)
 		}
 	}
 	return stated
+}
+
+func (s Stay) earlierOf(g *sharer) core.EarlierNights {
+	earlier := g.earlier
+	if earlier.Guest, earlier.CarriedAt = g.id, s.carriedAt(g.id); g.carried {
+		earlier.Carried = g.terms
+	}
+	return earlier
 }
 
 // carriedAt is zero unless the guest's terms come from another booking.
@@ -61,13 +67,20 @@ func WithStated(facts bookings.PaymentFacts, statements []*core.Entry) bookings.
 	return facts
 }
 
-func (s *Stay) statedFor(guest core.ID) (none core.EarlierNights) {
-	if stated := s.facts.Stated[s.Booking]; stated != nil {
-		if i := slices.IndexFunc(stated.Guests, func(g core.EarlierNights) bool { return g.Guest == guest }); i >= 0 {
-			return stated.Guests[i]
-		}
+// statedFor returns what a guest had before the stay, and what that would be if no landing were late.
+func (s *Stay) statedFor(guest core.ID) (earlier, asBooked core.EarlierNights) {
+	stated := s.facts.Stated[s.Booking]
+	if stated == nil {
+		return earlier, asBooked
 	}
-	return none
+	find := func(all []core.EarlierNights) (none core.EarlierNights) {
+		if i := slices.IndexFunc(all, func(g core.EarlierNights) bool { return g.Guest == guest }); i >= 0 {
+			return all[i]
+		}
+		return none
+	}
+	earlier = find(stated.Guests)
+	return earlier, cmp.Or(find(stated.AsBooked), earlier)
 }
 
 // isAwaited reports whether the statement has yet to arrive. Any sum would be a guess, so the stay then has no payer.

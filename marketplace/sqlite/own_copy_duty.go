@@ -235,7 +235,7 @@ func (c *copier) staysDue() (due []core.Draft, _ error) {
 	statements, err := c.copiesAbout(c.ctx, core.RentStated{}, ids...)
 	told := payment.WithStated(bookings.PaymentFacts{}, statements).Stated
 	for _, s := range stays {
-		if now, was := s.Stated(), told[s.Booking]; was == nil || was.PayerChanged != now.PayerChanged || !slices.Equal(was.Guests, now.Guests) {
+		if now, was := s.Stated(), told[s.Booking]; !reflect.DeepEqual(was, now) {
 			due = append(due, core.Draft{Fact: now})
 			c.hasNewReaders = c.hasNewReaders || was == nil && s.Days().Recorded
 		}

@@ -1,0 +1,78 @@
+package sqlite_test
+
+import (
+	"strings"
+	"testing"
+
+	"settle.example/settle/internal/test/expect"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/payment"
+	"settle.example/settle/marketplace/rooms"
+	"settle.example/settle/marketplace/sqlite"
+	"settle.example/settle/marketplace/sqlite/storetest"
+)
+
+// Pages that must read the same on a partial copy as on a full computer.
+
+// sameOnBoth returns what a full store and its partial copy both say.
+func sameOnBoth(t *testing.T, s *sqlite.Store, read func(*sqlite.Store) string) string {
+	t.Helper()
+	full := read(s)
+	expect.Equal(t, read(partialOf(t, s)), full)
+	return full
+}
+
+// recordedRentOnBoth is who pays for a stay if no landing is late.
+func recordedRentOnBoth(t *testing.T, s *sqlite.Store, booking core.ID) string {
+	t.Helper()
+	return sameOnBoth(t, s, func(s *sqlite.Store) string {
+		return strings.Join(storetest.Must(s.WhoPays(t.Context(), booking)).AsRecorded().ForReader(true), " ")
+	})
+}
+
+func trustPays(k *storetest.KeptAway, nights int) {
+	k.Do(k.Lead, payment.SetDefault{Org: "RXX", Terms: core.PaymentTerms{Payer: core.PayerTrust, Nights: nights}})
+}
+
+// landsIn replaces the guest with one who lands after some days. It leaves the dates as they are.
+func landsIn(k *storetest.KeptAway, days int) {
+	k.Guest = k.Do(k.Lead, arrivals.RecordArrival{
+		Facts:    core.ArrivalFacts{Group: "nurse", At: core.InstantOf(k.Clock.Time.AddDate(0, 0, days)), Airport: "LHR", Nights: 28},
+		Personal: core.Personal{Given: "Bea", Family: "Later"},
+	})
+}
+
+// bookToShare confirms a new room of Hana's for several guests.
+func bookToShare(k *storetest.KeptAway, guests ...core.ID) core.ID {
+	room := storetest.AddRoom(k.T, k.Hana, k.Clock, 0)
+	facts := storetest.Must(k.Hana.RoomDetail(k.T.Context(), room)).Room.Facts
+	facts.Guests = 2
+	k.Do(k.Hana, rooms.ChangeRoom{Room: room, Facts: facts})
+	id := k.Do(k.Lead, bookings.RequestBooking{Room: room, Arrivals: guests, Dates: k.Dates})
+	k.Do(k.Hana, bookings.AcceptBooking{Booking: id})
+	k.Do(k.Lead, bookings.ConfirmBooking{Booking: id})
+	return id
+}
+
+func TestASharerWhoIsNotComingUsesNoPaidNights(t *testing.T) {
+	k := storetest.NewKeptAway(t, core.RoleHost)
+	trustPays(k, 14)
+	first := k.Guest
+	landsIn(k, 4)
+	k.Do(k.Lead, bookings.RemoveGuest{Booking: bookToShare(k, first, k.Guest), Arrival: first})
+	k.Guest = first
+	expect.Contains(t, recordedRentOnBoth(t, k.NewHost, k.Book(k.NewHost, k.NewRoom)), "for 14 nights")
+}
+
+func TestTheNextHostIsToldTheDefaultThatALateGuestWasBookedUnder(t *testing.T) {
+	k := storetest.NewKeptAway(t, core.RoleHost)
+	trustPays(k, 14)
+	k.Do(k.Lead, payment.SetDefault{Org: "RXX", From: k.Dates.From + 1, Terms: core.PaymentTerms{Payer: core.PayerTrust, Nights: 20}})
+	landsIn(k, 3)
+	k.Dates.To = k.Dates.From + 5
+	k.BookWithHana()
+	k.Dates = core.Range{From: k.Dates.To, To: k.Dates.To + 23}
+	expect.Contains(t, recordedRentOnBoth(t, k.NewHost, k.Book(k.NewHost, k.NewRoom)), "for 9 nights")
+}

@@ -94,15 +94,23 @@ type PlanCopied struct {
 	Guest  ID     `cbor:"3,keyasint"`
 	Reader ID     `cbor:"4,keyasint"`
 
-	TurnEnds      Instant `cbor:"5,keyasint,omitzero"` // for a host who is asked in a search
-	Elsewhere     bool    `cbor:"6,keyasint,omitzero"` // the guest has another bed first, so the landing does not matter
-	Driver        ID      `cbor:"7,keyasint,omitzero"`
-	DriverInDoubt bool    `cbor:"8,keyasint,omitzero"`
-	DriverChanged Instant `cbor:"9,keyasint,omitzero"`
+	TurnEnds  Instant         `cbor:"5,keyasint,omitzero"`  // for a host who is asked in a search
+	Elsewhere bool            `cbor:"6,keyasint,omitzero"`  // the guest has another bed first, so the landing does not matter
+	Pickups   []PickupRequest `cbor:"7,keyasint,omitempty"` // the newest first
 
-	TurnHours  int     `cbor:"10,keyasint,omitzero"` // for a volunteer who is asked in a search
-	Redirected Instant `cbor:"11,keyasint,omitzero"` // when another bed became the destination
-	GoingUntil Instant `cbor:"12,keyasint,omitzero"` // when the destination lapses, unless it is confirmed
+	TurnHours  int     `cbor:"8,keyasint,omitzero"`  // for a volunteer who is asked in a search
+	Redirected Instant `cbor:"9,keyasint,omitzero"`  // when another bed became the destination
+	GoingUntil Instant `cbor:"10,keyasint,omitzero"` // when the destination lapses, unless it is confirmed
+}
+
+// PickupRequest is what a host may be shown of one request to meet her guest. Her computer chooses among them, because
+// the driver depends on the time and on stops, and neither changes a copy.
+type PickupRequest struct {
+	Driver     ID      `cbor:"1,keyasint,omitzero"` // zero for someone who can no longer be the driver
+	Accepted   bool    `cbor:"2,keyasint,omitzero"`
+	AskedUntil Instant `cbor:"3,keyasint,omitzero"` // for someone who had accepted, and is being asked again
+	Stopped    Instant `cbor:"4,keyasint,omitzero"` // when they stopped, or the lead took it back
+	Away       bool    `cbor:"5,keyasint,omitzero"` // on the day of the landing
 }
 
 // Kind implements [Fact].

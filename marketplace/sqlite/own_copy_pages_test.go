@@ -3,6 +3,7 @@ package sqlite_test
 import (
 	"strings"
 	"testing"
+	"time"
 
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/arrivals"
@@ -12,6 +13,7 @@ import (
 	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/marketplace/sqlite/storetest"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 // Pages that must read the same on a partial copy as on a full computer.
@@ -32,9 +34,22 @@ func recordedRentOnBoth(t *testing.T, s *sqlite.Store, booking core.ID) string {
 	})
 }
 
+func driverOnBoth(t *testing.T, s *sqlite.Store, booking core.ID) string {
+	t.Helper()
+	return sameOnBoth(t, s, func(s *sqlite.Store) string {
+		pickup := storetest.Must(s.Plan(t.Context(), booking)).Guests[0].Pickup
+		if pickup.InDoubt {
+			return pickup.Driver + ", in doubt"
+		}
+		return pickup.Driver
+	})
+}
+
 func trustPays(k *storetest.KeptAway, nights int) {
 	k.Do(k.Lead, payment.SetDefault{Org: "RXX", Terms: core.PaymentTerms{Payer: core.PayerTrust, Nights: nights}})
 }
+
+func aMinuteLater(k *storetest.KeptAway) { k.Clock.Time = k.Clock.Time.Add(time.Minute) }
 
 // landsIn replaces the guest with one who lands after some days. It leaves the dates as they are.
 func landsIn(k *storetest.KeptAway, days int) {
@@ -75,4 +90,51 @@ func TestTheNextHostIsToldTheDefaultThatALateGuestWasBookedUnder(t *testing.T) {
 	k.BookWithHana()
 	k.Dates = core.Range{From: k.Dates.To, To: k.Dates.To + 23}
 	expect.Contains(t, recordedRentOnBoth(t, k.NewHost, k.Book(k.NewHost, k.NewRoom)), "for 9 nights")
+}
+
+// askDriver asks a volunteer to meet the guest, and returns the match.
+func askDriver(k *storetest.KeptAway, driver *sqlite.Store) core.ID {
+	offer := k.Do(driver, volunteers.MakeOffer{Facts: core.OfferFacts{Kind: core.OfferPickup, Capacity: 1}})
+	return k.Do(k.Lead, volunteers.AskVolunteer{Offer: offer, Arrival: k.Guest})
+}
+
+func TestAHostIsToldTheOtherDriverIfOneIsStopped(t *testing.T) {
+	k := storetest.NewKeptAway(t, core.RoleVolunteer)
+	other := k.Join("Vic Wheel", core.RoleVolunteer)
+	first := askDriver(k, other)
+	aMinuteLater(k)
+	second := askDriver(k, k.Hana)
+	storetest.Do(t, other, volunteers.AcceptPairing{Pairing: first})
+	k.Do(k.Hana, volunteers.AcceptPairing{Pairing: second})
+	stay := k.Book(k.NewHost, k.NewRoom)
+	expect.Contains(t, driverOnBoth(t, k.NewHost, stay), "Hana Host")
+	k.StopHana()
+	expect.Contains(t, driverOnBoth(t, k.NewHost, stay), "Vic Wheel")
+}
+
+func TestADriverWhoIsAskedAgainIsNotShownAfterTheDeadline(t *testing.T) {
+	k := storetest.NewKeptAway(t, core.RoleVolunteer)
+	landsIn(k, 12)
+	k.Dates = core.Range{From: k.Dates.From + 11, To: k.Dates.To + 11}
+	stay := k.Book(k.NewHost, k.NewRoom)
+	k.MatchWithHana(core.OfferPickup)
+	k.Do(k.Lead, volunteers.TakeBackPairing{Pairing: k.WithHana})
+	askDriver(k, k.Hana)
+	expect.Equal(t, driverOnBoth(t, k.NewHost, stay), "Hana Host, in doubt")
+	k.Clock.SetDay(k.Dates.From - 1)
+	expect.Equal(t, driverOnBoth(t, k.NewHost, stay), "")
+}
+
+func TestAHostIsNotToldWhoElseWasAskedToDrive(t *testing.T) {
+	k := storetest.NewKeptAway(t, core.RoleVolunteer)
+	k.MatchWithHana(core.OfferPickup)
+	k.Do(k.Lead, volunteers.TakeBackPairing{Pairing: k.WithHana})
+	other := k.Join("Vic Wheel", core.RoleVolunteer)
+	askDriver(k, other)
+	k.Book(k.NewHost, k.NewRoom)
+	for _, e := range storetest.Must(sqlite.OwnEntries(t.Context(), k.NewHost)) {
+		for _, person := range []core.ID{k.Person(k.Hana), k.Person(other)} {
+			expect.Equal(t, strings.Contains(string(e.Body), string(person[:])), false, e.Kind)
+		}
+	}
 }

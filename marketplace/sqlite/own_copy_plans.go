@@ -1,6 +1,7 @@
 package sqlite
 
 import (
+	"reflect"
 	"slices"
 
 	"settle.example/settle/marketplace/bookings"
@@ -78,7 +79,7 @@ func (c *copier) planDue(g openAgreement) ([]core.Draft, error) {
 		return nil, err
 	}
 	was, err := c.lastPlanCopy(c.ctx, g.About, g.Guest)
-	if err != nil || was == nil && !isNeeded && now == (planCopy{PlanCopied: g.PlanCopied}) || was != nil && *was == now {
+	if err != nil || was == nil && !isNeeded && reflect.DeepEqual(now, planCopy{PlanCopied: g.PlanCopied}) || reflect.DeepEqual(was, &now) {
 		return nil, err
 	}
 	drafts := command.StatementDraft(&now.PlanCopied, now.going)
@@ -94,12 +95,9 @@ func (c *copier) readHostsPlan(into *planCopy) (isConfirmed bool, _ error) {
 	p := plans[0]
 	if i := slices.IndexFunc(p.Guests, func(g coming.Guest) bool { return g.Arrival == into.Guest }); i >= 0 {
 		// Every lead can read a copy, so it must not show a stop. The host's computer applies its own orders.
-		g := p.Guests[i]
-		g.Pickup = coming.Pickup{Arranged: g.Pickup.Arranged}
-		if err := c.findDriver(c.ctx, &p, &g, func(core.ID) bool { return false }); err != nil {
+		if into.Pickups, err = c.pickupRequests(c.ctx, &p, &p.Guests[i]); err != nil {
 			return false, err
 		}
-		into.Driver, into.DriverInDoubt, into.DriverChanged = g.Pickup.DriverID, g.Pickup.InDoubt, g.Pickup.Changed
 	}
 	if p.State == coming.Asked {
 		row := bookings.BookingRow{Booking: into.About, Arrival: into.Guest, State: core.StateRequested}

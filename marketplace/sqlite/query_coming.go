@@ -13,7 +13,6 @@ import (
 	"settle.example/settle/marketplace/notice/coming"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/today"
-	"settle.example/settle/marketplace/volunteers"
 )
 
 // namedLead selects the lead of arrival v, unless they have moved to another trust than that of booking b.
@@ -214,88 +213,6 @@ func (a *asking) fillPlanGuests(ctx context.Context, p *coming.Plan) (err error)
 		p.FirstNight, err = a.firstNight(ctx, p.ID, p.Dates, p.Guests[0].Lands, 0)
 	}
 	return err
-}
-
-// driverRow is one request for a guest's pickup.
-type driverRow struct {
-	person                  core.ID
-	accepted, asked, doubts bool
-	stopped                 core.Instant
-}
-
-// currentDriver returns whoever has accepted, or else someone who had accepted and is being asked again.
-func currentDriver(all []driverRow, arranged bool) driverRow {
-	if i := slices.IndexFunc(all, func(d driverRow) bool { return d.accepted }); i >= 0 {
-		return all[i]
-	}
-	for _, d := range all {
-		if d.asked && !arranged && slices.ContainsFunc(all, func(was driverRow) bool { return was.person == d.person && !was.stopped.IsZero() }) {
-			return driverRow{person: d.person, doubts: true}
-		}
-	}
-	return driverRow{}
-}
-
-func (a *asking) fillPickup(ctx context.Context, p *coming.Plan, g *coming.Guest) error {
-	arrival, _, err := plannedArrival(ctx, a, g.Arrival)
-	if err != nil {
-		return err
-	}
-	g.Pickup.Arranged = arrival.ArrangedFor(core.GapPickup)
-	rule, err := safety.Guards{}.KeptAway(trialView{ctx, a})
-	if err != nil {
-		return err
-	}
-	isHidden := func(driver core.ID) bool { return rule.HidesContact(g.Arrival, driver, p.Person, a.me) }
-	switch copied, err := a.ownPlanCopy(ctx, p.ID, g.Arrival); {
-	case err != nil:
-		return err
-	case copied != nil:
-		if g.Pickup.Changed = copied.DriverChanged; !isHidden(copied.Driver) {
-			g.Pickup.DriverID, g.Pickup.InDoubt = copied.Driver, copied.DriverInDoubt
-		}
-	case a.partial && p.Person == a.me.Person:
-		g.Pickup.Awaited = true
-	default:
-		if err := a.findDriver(ctx, p, g, isHidden); err != nil {
-			return err
-		}
-	}
-	if g.Pickup.DriverID.IsZero() {
-		return nil
-	}
-	name, err := a.person(ctx, g.Pickup.DriverID)
-	g.Pickup.Driver = cmp.Or(name, "a volunteer")
-	return err
-}
-
-// findDriver prefers a driver whose pickup has no gap.
-func (a *asking) findDriver(ctx context.Context, p *coming.Plan, g *coming.Guest, isHidden func(driver core.ID) bool) error {
-	all, err := collect(ctx, a, `SELECT o.volunteer, p.state IN ({pairing: accepted, done}) AND o.volunteer_left = 0,
-			p.state = {pairing: asked} AND p.deadline >= ?2 AND o.volunteer_left = 0,
-			EXISTS (SELECT 1 FROM gap x WHERE x.arrival = p.arrival AND x.about = p.id AND x.holds <= ?2 AND x.held > ?2) AS doubts,
-			max(p.called_off, iif(p.stopped_at <= ?2, p.stopped_at, 0))
-		FROM pairing p CROSS JOIN offer o ON o.offer = p.offer WHERE p.arrival = ?1 AND o.kind = {help: pickup} ORDER BY doubts, p.asked_at DESC`,
-		[]any{g.Arrival, a.now}, func(d *driverRow) []any { return []any{&d.person, &d.accepted, &d.asked, &d.doubts, &d.stopped} })
-	if err != nil {
-		return err
-	}
-	all = slices.DeleteFunc(all, func(d driverRow) bool { return (d.accepted || d.asked) && isHidden(d.person) })
-	current := currentDriver(all, g.Pickup.Arranged)
-	for _, d := range all {
-		if d.person != current.person && !d.stopped.IsZero() && d.stopped >= p.Agreed {
-			g.Pickup.Changed = max(g.Pickup.Changed, d.stopped)
-		}
-	}
-	if current.person.IsZero() {
-		return nil
-	}
-	volunteer, err := volunteers.VolunteerOf(trialView{ctx, a}, current.person)
-	if err != nil {
-		return err
-	}
-	g.Pickup.DriverID, g.Pickup.InDoubt = current.person, current.doubts || volunteer.AwayOn(g.Lands.Date())
-	return nil
 }
 
 // redirected is [arrivals.GuestPlan.Redirected] for a pickup.

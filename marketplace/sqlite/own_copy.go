@@ -81,7 +81,17 @@ func (a *asking) allCopies(ctx context.Context, kind core.Fact, org string) ([]*
 	return bookings.PaymentFactsOf(a.sys, a.me, foldable(entries), org, a.today).Entries, err
 }
 
-// addStatedNights is addOtherNights for a partial computer.
+// readsStatedRent reports whether the user's rent must come from copies. A mask hides a guest's other stays from a stopped
+// host, who would then be promised nights that the trust will not pay for. But if no lead has written any copies yet,
+// "not known yet" would give the stop away.
+func (a *asking) readsStatedRent(ctx context.Context) (bool, error) {
+	if a.partial || a.mask == nil || a.me.Roles.Has(core.FullRoles) {
+		return a.partial, nil
+	}
+	return one(ctx, a, "SELECT 1 FROM copied WHERE kind = ? LIMIT 1", []any{core.RentStated{}.Kind()}, nil)
+}
+
+// addStatedNights is addOtherNights for someone who cannot see other people's stays.
 func (a *asking) addStatedNights(ctx context.Context, f *bookings.PaymentFacts) error {
 	if f.Stated != nil {
 		return nil

@@ -92,6 +92,17 @@ func TestTheNextHostIsToldTheDefaultThatALateGuestWasBookedUnder(t *testing.T) {
 	expect.Contains(t, recordedRentOnBoth(t, k.NewHost, k.Book(k.NewHost, k.NewRoom)), "for 9 nights")
 }
 
+func TestAStoppedHostIsNotPromisedNightsThatAnotherStayHasUsed(t *testing.T) {
+	k := storetest.NewKeptAway(t, core.RoleHost)
+	trustPays(k, 14)
+	k.Dates.From += 3
+	k.BookWithHana()
+	k.StopHana()
+	k.Dates = core.Range{From: k.Dates.From - 3, To: k.Dates.From}
+	k.Book(k.NewHost, k.NewRoom)
+	expect.Contains(t, recordedRentOnBoth(t, k.Hana, k.WithHana), "for 11 nights")
+}
+
 // askDriver asks a volunteer to meet the guest, and returns the match.
 func askDriver(k *storetest.KeptAway, driver *sqlite.Store) core.ID {
 	offer := k.Do(driver, volunteers.MakeOffer{Facts: core.OfferFacts{Kind: core.OfferPickup, Capacity: 1}})

@@ -19,7 +19,9 @@ type keptNights struct {
 
 // addOtherNights adds the nights from lists and merged records, which count towards those an organisation pays for.
 func (a *asking) addOtherNights(ctx context.Context, f *bookings.PaymentFacts) (err error) {
-	if a.partial {
+	if isStated, err := a.readsStatedRent(ctx); err != nil {
+		return err
+	} else if isStated {
 		return a.addStatedNights(ctx, f)
 	}
 	if len(f.Entries) == 0 || f.ImportedNights != nil {

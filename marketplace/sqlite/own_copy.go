@@ -6,6 +6,7 @@ import (
 
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/notice"
 	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/sync/oplog"
 )
@@ -99,6 +100,18 @@ func (a *asking) addStatedNights(ctx context.Context, f *bookings.PaymentFacts) 
 	statements, err := a.allCopies(ctx, core.RentStated{}, f.Org)
 	*f = payment.WithStated(*f, statements)
 	return err
+}
+
+// restatedStays returns when the rent of each unfinished stay was last copied again, if that was recently. On a partial
+// computer, it is the only sign that the guest's other stays have changed who pays.
+func (a *asking) restatedStays(ctx context.Context) (map[core.ID]core.Instant, error) {
+	if !a.partial {
+		return nil, nil
+	}
+	return collectMap[core.ID, core.Instant](ctx, a, `SELECT b.id, max(e.clock >> 16) / 1000 AS restated
+		FROM booking b CROSS JOIN copied c ON c.about = b.id AND c.kind = ?1 CROSS JOIN entry e ON e.id = c.entry
+		WHERE b.left_on = 0 GROUP BY b.id HAVING count(*) > 1 AND restated > ?2`,
+		[]any{core.RentStated{}.Kind(), a.now - notice.NewsDays*day})
 }
 
 // listedRent returns what hosts have been told of an organisation's lists.

@@ -13,6 +13,7 @@ import (
 	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/marketplace/sqlite/storetest"
+	"settle.example/settle/marketplace/today"
 	"settle.example/settle/marketplace/volunteers"
 )
 
@@ -24,6 +25,16 @@ func sameOnBoth(t *testing.T, s *sqlite.Store, read func(*sqlite.Store) string) 
 	full := read(s)
 	expect.Equal(t, read(partialOf(t, s)), full)
 	return full
+}
+
+func tasksOnBoth(t *testing.T, s *sqlite.Store) string {
+	t.Helper()
+	return sameOnBoth(t, s, func(s *sqlite.Store) (text string) {
+		for _, task := range storetest.Must(s.Agenda(t.Context(), today.Query{Every: true, Limit: 50})).Tasks {
+			text += task.Title + ". " + task.Detail + "\n"
+		}
+		return text
+	})
 }
 
 // recordedRentOnBoth is who pays for a stay if no landing is late.
@@ -101,6 +112,21 @@ func TestAStoppedHostIsNotPromisedNightsThatAnotherStayHasUsed(t *testing.T) {
 	k.Dates = core.Range{From: k.Dates.From - 3, To: k.Dates.From}
 	k.Book(k.NewHost, k.NewRoom)
 	expect.Contains(t, recordedRentOnBoth(t, k.Hana, k.WithHana), "for 11 nights")
+}
+
+func TestAHostHearsThatAnotherStayHasChangedHerPaidNights(t *testing.T) {
+	k := storetest.NewKeptAway(t, core.RoleHost)
+	trustPays(k, 14)
+	k.Dates.From += 3
+	stay := k.Do(k.Lead, bookings.RequestBooking{Room: k.NewRoom, Arrivals: []core.ID{k.Guest}, Dates: k.Dates})
+	k.Do(k.NewHost, bookings.AcceptBooking{Booking: stay})
+	storetest.Do(t, k.Lead, bookings.ConfirmBooking{Booking: stay})
+	k.Clock.SetDay(core.DateOf(k.Clock.Time) + 1) // her computer has not had it, so the lead phones
+	k.Do(k.Lead, storetest.Must(k.Lead.Notices(t.Context(), stay))[0].Told(core.InstantOf(k.Clock.Time)))
+	aMinuteLater(k)
+	k.Dates = core.Range{From: k.Dates.From - 3, To: k.Dates.From}
+	k.BookWithHana()
+	expect.Contains(t, tasksOnBoth(t, k.NewHost), "for 11 nights")
 }
 
 // askDriver asks a volunteer to meet the guest, and returns the match.

@@ -37,6 +37,13 @@ func (a *asking) readUnsettled(ctx context.Context, payers map[core.ID]core.Inst
 	for booking, at := range payers {
 		times = append(times, [2]any{booking, int64(at)})
 	}
+	restated, err := a.restatedStays(ctx)
+	if err != nil {
+		return nil, err
+	}
+	for booking, at := range restated {
+		times = append(times, [2]any{booking, int64(at)})
+	}
 	return collectMap[core.ID, core.Instant](ctx, a, unsettledStays, []any{a.now - notice.NewsDays*day, list(times)})
 }
 

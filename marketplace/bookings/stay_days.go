@@ -96,3 +96,13 @@ func FirstToCome(b *core.Booking, names []string) (first []string) {
 
 // DueOn returns the day on which the first guest of a confirmed booking moves in.
 func (b BookingRow) DueOn() core.Date { return max(b.Dates.From, b.MovesIn) }
+
+// VariedAt returns the time of a booking's last step, if its nights or rent may not be those that were first agreed.
+func VariedAt(b *core.Booking) core.Instant {
+	isAsBooked := cmp.Or(b.ArrivedOn, b.Dates.From) == b.Dates.From && cmp.Or(b.LeftOn, b.Dates.To) == b.Dates.To
+	wasRecordedAgain := b.Noted != nil || b.ArrivalWasUndone() || b.EndWasUndone()
+	if isAsBooked && len(b.Changes) == 0 && b.GuestsChanged.At.IsZero() && !wasRecordedAgain || b.ConfirmedAt.IsZero() {
+		return 0
+	}
+	return b.Trail[len(b.Trail)-1].At
+}

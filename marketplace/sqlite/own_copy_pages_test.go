@@ -129,6 +129,19 @@ func TestAHostHearsThatAnotherStayHasChangedHerPaidNights(t *testing.T) {
 	expect.Contains(t, tasksOnBoth(t, k.NewHost), "for 11 nights")
 }
 
+func TestAHostsNewsDoesNotDependOnHerGuestsOtherBookings(t *testing.T) {
+	k := storetest.NewKeptAway(t, core.RoleHost)
+	k.BookWithHana()
+	k.Clock.SetDay(k.Dates.From)
+	storetest.Do(t, k.Hana, bookings.CancelBooking{Booking: k.WithHana, Side: core.SideHost, Reason: core.ReasonOther})
+	aMinuteLater(k)
+	k.Do(k.Lead, bookings.MarkArrived{Booking: k.WithHana, On: k.Dates.From})
+	before := tasksOnBoth(t, k.Hana)
+	aMinuteLater(k)
+	k.Book(k.NewHost, k.NewRoom)
+	expect.Equal(t, tasksOnBoth(t, k.Hana), before)
+}
+
 // askDriver asks a volunteer to meet the guest, and returns the match.
 func askDriver(k *storetest.KeptAway, driver *sqlite.Store) core.ID {
 	offer := k.Do(driver, volunteers.MakeOffer{Facts: core.OfferFacts{Kind: core.OfferPickup, Capacity: 1}})

@@ -2,7 +2,6 @@ package sqlite
 
 import (
 	"bytes"
-	"cmp"
 	"context"
 	"slices"
 
@@ -107,16 +106,6 @@ type bookingRows struct {
 	changes []row
 }
 
-// variedAt returns the time of a booking's last step, if its nights or rent may not be those that were first agreed.
-func variedAt(b *core.Booking) core.Instant {
-	isAsBooked := cmp.Or(b.ArrivedOn, b.Dates.From) == b.Dates.From && cmp.Or(b.LeftOn, b.Dates.To) == b.Dates.To
-	wasRecordedAgain := b.Noted != nil || b.ArrivalWasUndone() || b.EndWasUndone()
-	if isAsBooked && len(b.Changes) == 0 && b.GuestsChanged.At.IsZero() && !wasRecordedAgain || b.ConfirmedAt.IsZero() {
-		return 0
-	}
-	return b.Trail[len(b.Trail)-1].At
-}
-
 // rowsOfBooking makes the rows of one of the room's bookings. It fails for a value that cannot be stored.
 func rowsOfBooking(r *core.Room, b *core.Booking) (rows bookingRows, err error) {
 	guests, changed := b.Guests(), b.GuestsChanged
@@ -137,7 +126,7 @@ func rowsOfBooking(r *core.Room, b *core.Booking) (rows bookingRows, err error) 
 		len(b.RightToRent) > 0, oldestCheck(r, b), b.Via, b.WayInAt, b.RequestedAt, max(b.AcceptedAt, b.ConsentAt), b.ConfirmedAt,
 		b.By, b.Reason, b.EndedAt, news.At, b.ConsentAt, orNull(r.Owner), changed.At, r.ChangedSince(b), bookings.DisputeOf(b) != nil,
 		b.RentChangedAt, b.Facts.Site, b.PendingDates().Since,
-		b.Corrected.NightsAt, r.ReinstatedUntil(b), variedAt(b),
+		b.Corrected.NightsAt, r.ReinstatedUntil(b), bookings.VariedAt(b),
 	}}
 	for _, c := range b.Changes {
 		if !c.RentFrom.IsZero() && !b.CanTake(&c) {

@@ -5,6 +5,7 @@ import (
 	"maps"
 	"slices"
 
+	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/notice"
@@ -61,7 +62,8 @@ func (r *reader) newsText(all []notice.Notice) text {
 // isHostsNews reports whether a step is left to the host's notices. Other corrected arrivals and departures have none.
 func (r *reader) isHostsNews(b *core.Booking, step core.Step, noted bool) bool {
 	return !noted || step == b.GuestsChanged || slices.ContainsFunc(r.rows.News[b.ID], func(n notice.Notice) bool {
-		isNewTerms := step.At == n.TermsAt && n.GuestCame // terms alone do not say that a no-show was undone
+		// Terms alone do not say that a no-show was undone. TermsAt may be the time of a change to the guest's other bookings.
+		isNewTerms := n.GuestCame && !n.TermsAt.IsZero() && step.At == bookings.VariedAt(b)
 		return step.At == n.CorrectedAt || step.At == n.Departure.At || isNewTerms
 	})
 }

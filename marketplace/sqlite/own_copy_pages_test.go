@@ -142,6 +142,20 @@ func TestAHostsNewsDoesNotDependOnHerGuestsOtherBookings(t *testing.T) {
 	expect.Equal(t, tasksOnBoth(t, k.Hana), before)
 }
 
+func TestNewTermsForAStayThatWasNeverConfirmedReadTheSame(t *testing.T) {
+	k := storetest.NewKeptAway(t, core.RoleHost)
+	k.Dates.To = k.Dates.From + 8
+	trustPays(k, 14)
+	stay := k.Do(k.Lead, bookings.RequestBooking{Room: k.NewRoom, Arrivals: []core.ID{k.Guest}, Dates: k.Dates})
+	k.Do(k.NewHost, bookings.AcceptBooking{Booking: stay})
+	k.Clock.SetDay(k.Dates.From + 8)
+	k.Do(k.Lead, bookings.MarkArrived{Booking: stay, On: k.Dates.From})
+	k.Do(k.Lead, bookings.MarkLeft{Booking: stay, On: k.Dates.To})
+	k.Clock.SetDay(k.Dates.From + 25)
+	k.Do(k.Lead, payment.Set{Booking: stay, Terms: core.PaymentTerms{Payer: core.PayerTrust, Nights: 4}})
+	tasksOnBoth(t, k.NewHost)
+}
+
 // askDriver asks a volunteer to meet the guest, and returns the match.
 func askDriver(k *storetest.KeptAway, driver *sqlite.Store) core.ID {
 	offer := k.Do(driver, volunteers.MakeOffer{Facts: core.OfferFacts{Kind: core.OfferPickup, Capacity: 1}})

@@ -29,8 +29,11 @@ func (a *asking) newPayers(ctx context.Context) (map[core.ID]core.Instant, error
 		UNION SELECT b.id, b.accepted_at
 		FROM arrival v CROSS JOIN booking_person p ON p.arrival = v.joined_to CROSS JOIN booking b ON b.booking = p.booking
 		WHERE v.joined_to IS NOT NULL AND b.state IN ({booking: accepted, confirmed, arrived})
-		UNION SELECT id, accepted_at FROM booking WHERE ?4 AND state IN ({booking: accepted, confirmed, arrived})`,
-		[]any{usual, own, oldest, a.partial}) // a partial computer may lack the guest's other record
+		UNION SELECT b.id, b.accepted_at
+		FROM booking b CROSS JOIN booking_person p ON p.booking = b.booking CROSS JOIN aggregate g ON g.subject = p.arrival
+		WHERE ?4 AND b.state IN ({booking: accepted, confirmed, arrived})
+			AND EXISTS (SELECT 1 FROM entry e WHERE e.aggregate = g.id AND instr(e.body, CAST(?5 AS BLOB)))`,
+		[]any{usual, own, oldest, a.partial, core.ArrivalJoined{}.Kind()}) // a partial computer may lack a merged guest's other record
 	if err != nil {
 		return nil, err
 	}

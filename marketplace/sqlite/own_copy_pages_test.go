@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"settle.example/settle/internal/test/expect"
+	"settle.example/settle/marketplace/amend"
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/core"
@@ -200,5 +201,14 @@ func TestAHostIsNotToldWhoElseWasAskedToDrive(t *testing.T) {
 		for _, person := range []core.ID{k.Person(k.Hana), k.Person(other)} {
 			expect.Equal(t, strings.Contains(string(e.Body), string(person[:])), false, e.Kind)
 		}
+	}
+}
+
+func TestAWishToMoveIsRefusedOnceTheGuestIsErased(t *testing.T) {
+	k := storetest.NewKeptAway(t, core.RoleVolunteer)
+	k.MatchWithHana(core.OfferBuddy)
+	k.Do(k.Lead, amend.EraseSubject{Subject: k.Guest})
+	for _, s := range []*sqlite.Store{partialOf(t, k.Hana), k.Hana} {
+		k.WantRefused(s, volunteers.NoteWishToMove{Pairing: k.WithHana}, "details have been erased")
 	}
 }

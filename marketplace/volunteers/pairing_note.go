@@ -202,6 +202,10 @@ func (c NoteWishToMove) Decide(v command.View) ([]core.Draft, error) {
 		return nil, core.Errorf(core.Refused, "You can only record this for someone you are supporting. "+
 			"Contact your colleague’s recruitment lead instead.")
 	}
+	if a, err := v.Arrival(p.Facts.Arrival); err == nil && a.Erased && !c.Settled { // the wish would be erased too
+		return nil, core.Errorf(core.Refused, "This has not been saved, because your colleague’s details have been erased. "+
+			"Contact their recruitment lead instead.")
+	}
 	hosts, err := guests.HostsOf(v, p.Facts.Arrival)
 	if err != nil {
 		return nil, err

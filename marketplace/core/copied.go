@@ -111,6 +111,7 @@ type PickupRequest struct {
 	AskedUntil Instant `cbor:"3,keyasint,omitzero"` // for someone who had accepted, and is being asked again
 	Stopped    Instant `cbor:"4,keyasint,omitzero"` // when they stopped, or the lead took it back
 	Away       bool    `cbor:"5,keyasint,omitzero"` // on the day of the landing
+	Mistimed   bool    `cbor:"6,keyasint,omitzero"` // they agreed to another time or airport
 }
 
 // Kind implements [Fact].

@@ -190,6 +190,14 @@ func TestADriverWhoIsAskedAgainIsNotShownAfterTheDeadline(t *testing.T) {
 	expect.Equal(t, driverOnBoth(t, k.NewHost, stay), "")
 }
 
+func TestAHostIsToldThatTheDriverAgreedToAnotherLanding(t *testing.T) {
+	k := storetest.NewKeptAway(t, core.RoleVolunteer)
+	k.MatchWithHana(core.OfferPickup)
+	aMinuteLater(k)
+	k.ChangeEverything()
+	expect.Equal(t, driverOnBoth(t, k.NewHost, k.NewBooking), "Hana Host, in doubt")
+}
+
 func TestAHostIsNotToldWhoElseWasAskedToDrive(t *testing.T) {
 	k := storetest.NewKeptAway(t, core.RoleVolunteer)
 	k.MatchWithHana(core.OfferPickup)

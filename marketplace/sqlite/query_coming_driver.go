@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/notice/coming"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/volunteers"
@@ -52,10 +53,13 @@ func (a *asking) fillPickup(ctx context.Context, p *coming.Plan, g *coming.Guest
 	return err
 }
 
-// currentDriver returns whoever has accepted, or else someone who had accepted and is being asked again.
+// currentDriver returns whoever has accepted, preferably for this landing, or else someone who is being asked again.
 func currentDriver(all []core.PickupRequest, arranged bool, now core.Instant) (driver core.ID, inDoubt bool) {
-	if i := slices.IndexFunc(all, func(r core.PickupRequest) bool { return r.Accepted }); i >= 0 {
+	if i := slices.IndexFunc(all, func(r core.PickupRequest) bool { return r.Accepted && !r.Mistimed }); i >= 0 {
 		return all[i].Driver, all[i].Away
+	}
+	if i := slices.IndexFunc(all, func(r core.PickupRequest) bool { return r.Accepted }); i >= 0 {
+		return all[i].Driver, true
 	}
 	if i := slices.IndexFunc(all, func(r core.PickupRequest) bool { return r.AskedUntil >= now }); i >= 0 && !arranged {
 		return all[i].Driver, true
@@ -66,11 +70,20 @@ func currentDriver(all []core.PickupRequest, arranged bool, now core.Instant) (d
 // pickupRequests returns those that can affect what a host is shown, newest first. It is copied to her computer, so it names
 // nobody else who was asked, and does not depend on the time.
 func (a *asking) pickupRequests(ctx context.Context, p *coming.Plan, g *coming.Guest) (needed []core.PickupRequest, _ error) {
-	all, err := collect(ctx, a, `SELECT o.volunteer, p.state IN ({pairing: accepted, done}) AND o.volunteer_left = 0,
+	arrival, _, err := plannedArrival(ctx, a, g.Arrival)
+	if err != nil {
+		return nil, err
+	}
+	type row struct {
+		core.PickupRequest
+		pickup core.PlannedPickup
+	}
+	all, err := collect(ctx, a, `SELECT p.state, p.at, p.asked_at, o.volunteer, p.state IN ({pairing: accepted, done}) AND o.volunteer_left = 0,
 			iif(p.state = {pairing: asked} AND o.volunteer_left = 0, p.deadline, 0), max(p.called_off, iif(p.stopped_at < ?2, p.stopped_at, 0))
 		FROM pairing p CROSS JOIN offer o ON o.offer = p.offer WHERE p.arrival = ?1 AND o.kind = {help: pickup} ORDER BY p.asked_at DESC, p.id`,
-		[]any{g.Arrival, int64(math.MaxInt64)},
-		func(r *core.PickupRequest) []any { return []any{&r.Driver, &r.Accepted, &r.AskedUntil, &r.Stopped} })
+		[]any{g.Arrival, int64(math.MaxInt64)}, func(r *row) []any {
+			return []any{&r.pickup.State, &r.pickup.At, &r.pickup.Asked, &r.Driver, &r.Accepted, &r.AskedUntil, &r.Stopped}
+		})
 	if err != nil {
 		return nil, err
 	}
@@ -97,9 +110,10 @@ func (a *asking) pickupRequests(ctx context.Context, p *coming.Plan, g *coming.G
 				return nil, err
 			}
 			r.Away = volunteer.AwayOn(g.Lands.Date())
+			r.Mistimed = r.pickup.State == core.PairingAccepted && (&guests.Plan{Arrival: &arrival}).Elsewhere(&r.pickup)
 		}
 		if r.Accepted || !r.AskedUntil.IsZero() || !r.Stopped.IsZero() {
-			needed = append(needed, r)
+			needed = append(needed, r.PickupRequest)
 		}
 	}
 	return needed, nil

@@ -596,8 +596,12 @@ func (w *week) checkBeds() {
 // checkNewTies compares the stays and matches with what they were before some entries.
 func (w *week) checkNewTies(stays []weekStay, matches []weekMatch, fresh []*core.Entry) {
 	judge := func(happened bool, what string, id core.ID, with *colleague, needsApproval bool) {
-		// A lead's own computer is not told of her stop. checkAgreement expects the other leads to see what she does.
-		unaware := with.isStaff() && slices.ContainsFunc(fresh, func(e *core.Entry) bool { return w.authorOf(e) == with })
+		// A lead's own computer is not told of her stop, or of a namesake's, which would give hers away. checkAgreement
+		// expects the other leads to see what she does.
+		unaware := slices.ContainsFunc(fresh, func(e *core.Entry) bool {
+			author := w.authorOf(e)
+			return author != nil && author.isStaff() && (author == with || author == with.namesakeOf)
+		})
 		if happened && with.stopped && !unaware {
 			w.breaks("no new tie", "%s: %s, although %s is stopped", what, w.nameOf(id), with.name)
 		}

@@ -80,6 +80,27 @@ func TestBusyWeeks(t *testing.T) {
 	}
 }
 
+// TestAStoppedLeadMayAskHerNamesakeForARoom plays what few busy weeks draw. Refusing her would give her stop away.
+func TestAStoppedLeadMayAskHerNamesakeForARoom(t *testing.T) {
+	w := &week{t: t, Rand: rand.New(rand.NewPCG(0, 0)), saved: map[string]int{}}
+	cryptotest.SetGlobalRandom(t, 0)
+	w.begin()
+	stopped := w.twoRoles()
+	w.must(w.coordinator, safety.StopPlacements{Subject: stopped.id})
+	offer := w.importedRoom("RTP", core.ID{})
+	offer.HostName, offer.Email = stopped.name, w.unique("member%d@example.org")
+	w.must(w.leads["RTP"], offer)
+	room := firstWhere(inOrder(w.rooms), func(r *core.Room) bool { return r.Facts.Import == offer.Facts.Import }).ID
+	w.must(w.coordinator, imports.AddAwaitedHost{Room: room})
+	g, lead := w.newGuest()
+	w.must(stopped, bookings.RequestBooking{Room: room, Arrivals: []core.ID{g.ID}, Dates: w.nightsOf(g)})
+	w.shareAll()
+	isTold := slices.ContainsFunc(w.tasks(lead), func(task command.Task) bool {
+		return strings.Contains(task.Detail, "was requested for them, but it is no longer available")
+	})
+	expect.Equal(t, isTold, true)
+}
+
 // playHistories returns how often each command was saved.
 func playHistories(t *testing.T, play func(w *week, seed uint64)) map[string]int {
 	count, name := *histories, t.Name()

@@ -74,7 +74,8 @@ type colleague struct {
 	shared           int
 
 	mergedInto, partedFrom  *colleague
-	mergedPhones            []string // of the records that were joined
+	namesakeOf              *colleague // whose stop began theirs
+	mergedPhones            []string   // of the records that were joined
 	stopped, approved, left bool
 	stoppedOn               core.Date
 	checksCarried           bool          // by a merge, or to a first room
@@ -251,11 +252,13 @@ func (w *week) noteMember(command command.Command, r command.Receipt) {
 		w.hostNames[c.Facts.Import] = c.HostName
 	case imports.AddAwaitedHost:
 		listed := w.rooms[c.Room].Facts
-		namesake := slices.ContainsFunc(w.people, func(p *colleague) bool {
+		original := firstWhere(w.people, func(p *colleague) bool {
 			return p.name == w.hostNames[listed.Import] && w.person(p.id).stopped
 		})
 		add(w.unique("Awaited%d"), listed.HostOrg, core.RoleHost)
-		w.people[len(w.people)-1].stopped = namesake // until a coordinator says that they are someone else
+		if added := w.people[len(w.people)-1]; original != nil { // until a coordinator says that they are someone else
+			added.stopped, added.namesakeOf = true, w.person(original.id)
+		}
 	case imports.AddAwaitedVolunteer:
 		if !c.Discard {
 			add(w.unique("Awaited%d"), "RXX", core.RoleVolunteer)

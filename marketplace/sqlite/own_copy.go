@@ -102,16 +102,26 @@ func (a *asking) addStatedNights(ctx context.Context, f *bookings.PaymentFacts) 
 	return err
 }
 
-// restatedStays returns when the rent of each unfinished stay was last copied again, if that was recently. On a partial
-// computer, it is the only sign that the guest's other stays have changed who pays.
+// restatedStays returns when a copy last changed what the guests of each unfinished stay have had, if that was recently.
+// On a partial computer, it is the only sign that their other stays have changed who pays.
 func (a *asking) restatedStays(ctx context.Context) (map[core.ID]core.Instant, error) {
 	if !a.partial {
 		return nil, nil
 	}
-	return collectMap[core.ID, core.Instant](ctx, a, `SELECT b.id, max(e.clock >> 16) / 1000 AS restated
-		FROM booking b CROSS JOIN copied c ON c.about = b.id AND c.kind = ?1 CROSS JOIN entry e ON e.id = c.entry
-		WHERE b.left_on = 0 GROUP BY b.id HAVING count(*) > 1 AND restated > ?2`,
-		[]any{core.RentStated{}.Kind(), a.now - notice.NewsDays*day})
+	unfinished, err := a.ids(ctx, "SELECT id FROM booking WHERE left_on = 0")
+	if err != nil {
+		return nil, err
+	}
+	statements, err := a.copiesAbout(ctx, core.RentStated{}, unfinished...)
+	restated, last := map[core.ID]core.Instant{}, map[core.ID]*core.RentStated{}
+	for _, e := range statements {
+		now, at := e.Fact.(*core.RentStated), e.Clock.Instant()
+		if was := last[now.Booking]; was != nil && !slices.Equal(was.Guests, now.Guests) && at > a.now-notice.NewsDays*day {
+			restated[now.Booking] = at
+		}
+		last[now.Booking] = now
+	}
+	return restated, err
 }
 
 // listedRent returns what hosts have been told of an organisation's lists.

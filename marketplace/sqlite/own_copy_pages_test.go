@@ -157,6 +157,19 @@ func TestNewTermsForAStayThatWasNeverConfirmedReadTheSame(t *testing.T) {
 	tasksOnBoth(t, k.NewHost)
 }
 
+func TestNewTermsForADisputedStayReadTheSame(t *testing.T) {
+	k := storetest.NewKeptAway(t, core.RoleHost)
+	trustPays(k, 14)
+	k.BookWithHana()
+	k.Clock.SetDay(k.Dates.From + 1)
+	storetest.Do(t, k.Lead, bookings.MarkArrived{Booking: k.WithHana, On: k.Dates.From, AsPlanned: true})
+	aMinuteLater(k)
+	k.Do(k.Hana, bookings.MarkNoShow{Booking: k.WithHana})
+	k.Clock.SetDay(k.Dates.From + 60)
+	k.Do(k.Lead, payment.Set{Booking: k.WithHana, Terms: core.PaymentTerms{Payer: core.PayerTrust, Nights: 4}})
+	tasksOnBoth(t, k.Hana)
+}
+
 // askDriver asks a volunteer to meet the guest, and returns the match.
 func askDriver(k *storetest.KeptAway, driver *sqlite.Store) core.ID {
 	offer := k.Do(driver, volunteers.MakeOffer{Facts: core.OfferFacts{Kind: core.OfferPickup, Capacity: 1}})

@@ -82,11 +82,15 @@ func (a *asking) allCopies(ctx context.Context, kind core.Fact, org string) ([]*
 	return bookings.PaymentFactsOf(a.sys, a.me, foldable(entries), org, a.today).Entries, err
 }
 
+// isMaskedHelper reports whether the user is a stopped host or volunteer who gets copies. Their order does not say what they had
+// seen of other hosts' and volunteers' logs, so the mask hides even what those people did before the stop.
+func (a *asking) isMaskedHelper() bool { return a.mask != nil && !a.me.Roles.Has(core.FullRoles) }
+
 // readsStatedRent reports whether the user's rent must come from copies. A mask hides a guest's other stays from a stopped
 // host, who would then be promised nights that the trust will not pay for. But if no lead has written any copies yet,
 // "not known yet" would give the stop away.
 func (a *asking) readsStatedRent(ctx context.Context) (bool, error) {
-	if a.partial || a.mask == nil || a.me.Roles.Has(core.FullRoles) {
+	if a.partial || !a.isMaskedHelper() {
 		return a.partial, nil
 	}
 	return one(ctx, a, "SELECT 1 FROM copied WHERE kind = ? LIMIT 1", []any{core.RentStated{}.Kind()}, nil)
@@ -150,7 +154,7 @@ func (a *asking) lastPlanCopy(ctx context.Context, agreement, guest core.ID) (*p
 
 // ownPlanCopy is nil unless the user has to rely on a copy. A pastoral contact holds the plan itself.
 func (a *asking) ownPlanCopy(ctx context.Context, agreement, guest core.ID) (*planCopy, error) {
-	if !a.partial {
+	if !a.partial && !a.isMaskedHelper() {
 		return nil, nil
 	}
 	last, err := a.lastPlanCopy(ctx, agreement, guest)

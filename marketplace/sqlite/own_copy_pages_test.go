@@ -170,6 +170,29 @@ func TestNewTermsForADisputedStayReadTheSame(t *testing.T) {
 	tasksOnBoth(t, k.Hana)
 }
 
+func TestAStopLeavesAHostsFirstNightAsItWas(t *testing.T) {
+	k := storetest.NewKeptAway(t, core.RoleHost)
+	landsIn(k, 3)
+	k.BookWithHana()
+	firstNight := func(s *sqlite.Store) string { return storetest.Must(s.Plan(t.Context(), k.WithHana)).FirstNight.ForHost() }
+	before := firstNight(k.Hana)
+	k.StopHana()
+	k.Do(k.Lead, bookings.RequestBooking{Room: k.NewRoom, Arrivals: []core.ID{k.Guest}, Dates: k.Dates})
+	expect.Equal(t, before != "", true)
+	after := sameOnBoth(t, k.Hana, firstNight)
+	expect.Equal(t, after, before)
+}
+
+func TestAStopLeavesAHostsDriverAsItWas(t *testing.T) {
+	k := storetest.NewKeptAway(t, core.RoleHost)
+	k.BookWithHana()
+	driver := k.Join("Vic Wheel", core.RoleVolunteer)
+	k.Do(driver, volunteers.AcceptPairing{Pairing: askDriver(k, driver)})
+	k.StopHana()
+	k.Do(k.Lead, bookings.RequestBooking{Room: k.NewRoom, Arrivals: []core.ID{k.Guest}, Dates: k.Dates})
+	expect.Contains(t, driverOnBoth(t, k.Hana, k.WithHana), "Vic Wheel")
+}
+
 // askDriver asks a volunteer to meet the guest, and returns the match.
 func askDriver(k *storetest.KeptAway, driver *sqlite.Store) core.ID {
 	offer := k.Do(driver, volunteers.MakeOffer{Facts: core.OfferFacts{Kind: core.OfferPickup, Capacity: 1}})

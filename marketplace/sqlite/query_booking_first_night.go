@@ -54,7 +54,7 @@ func (a *asking) firstNight(ctx context.Context, booking core.ID, booked core.Ra
 	guests := make([]*core.Arrival, len(ids))
 	for i, id := range ids {
 		guests[i], err = a.arrivalAsOf(ctx, id, then)
-		if guests[i] == nil || a.mask.hides(id) {
+		if guests[i] == nil {
 			return none, err
 		}
 	}

@@ -207,6 +207,9 @@ func (w *week) checkOwnCopies() {
 			w.saved["answers compared"]++
 			compare(want.query, reflect.ValueOf(want.value), reflect.ValueOf(got[i].value), func(path string, full, partial any) {
 				countsOwnRequests := c.wasStaff && strings.HasSuffix(path, ".StayingNow") // for other people's rooms
+				if w.keepsLandingAsAsked(c, full, partial) {
+					return
+				}
 				if !mayDiffer.MatchString(path) && !(c.stopped && heldBack.MatchString(path)) && !countsOwnRequests {
 					w.breaks("own copy", "%s's "+path+" is %.1700s, but %.1700s on a full computer", c.name, fmt.Sprintf("%+v", partial), fmt.Sprintf("%+v", full))
 				}
@@ -214,6 +217,24 @@ func (w *week) checkOwnCopies() {
 		}
 		remove()
 	}
+}
+
+// unnamedGuest matches how a host who has not accepted is told who a request is for.
+var unnamedGuest = regexp.MustCompile(`Nurse, (\d+ \w+), [A-Z]{3}`)
+
+// keepsLandingAsAsked reports whether 2 texts differ only in the landing that stands for the guest of a closed request.
+// A host is not told of the guest's later plans, so the request keeps the description that it had.
+func (w *week) keepsLandingAsAsked(c *colleague, full, partial any) bool {
+	now, was := fmt.Sprint(full), fmt.Sprint(partial)
+	landing := unnamedGuest.FindStringSubmatch(now)
+	if landing == nil || unnamedGuest.ReplaceAllString(now, "") != unnamedGuest.ReplaceAllString(was, "") {
+		return false
+	}
+	return slices.ContainsFunc(w.stays(), func(b weekStay) bool {
+		g := w.guest(b.Facts.People[0])
+		return w.hostOf(b.room) == c && !b.StateAt(w.now()).Open() && g.LandsSince > b.RequestedAt &&
+			strings.HasPrefix(g.Facts.At.Date().Long(), landing[1])
+	})
 }
 
 // tasksMayDiffer reports whether the agendas have different tasks, but only as intended. A buddy cannot know that someone

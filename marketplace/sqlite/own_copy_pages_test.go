@@ -174,7 +174,9 @@ func TestAStopLeavesAHostsFirstNightAsItWas(t *testing.T) {
 	k := storetest.NewKeptAway(t, core.RoleHost)
 	landsIn(k, 3)
 	k.BookWithHana()
-	firstNight := func(s *sqlite.Store) string { return storetest.Must(s.Plan(t.Context(), k.WithHana)).FirstNight.ForHost() }
+	firstNight := func(s *sqlite.Store) string {
+		return storetest.Must(s.Plan(t.Context(), k.WithHana)).FirstNight.ForHost()
+	}
 	before := firstNight(k.Hana)
 	k.StopHana()
 	k.Do(k.Lead, bookings.RequestBooking{Room: k.NewRoom, Arrivals: []core.ID{k.Guest}, Dates: k.Dates})

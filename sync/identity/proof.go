@@ -66,11 +66,20 @@ func SumOfEntry(system oplog.Hash, device oplog.DeviceID, seq uint64, body []byt
 
 // SignEntries signs some results of [SumOfEntry]: "settle/entries/1" ‖ system ‖ the sums in order.
 func SignEntries(signer *Device, system oplog.Hash, sums [][32]byte) oplog.Signature {
+	return signer.signing.sign(signedEntries(system, sums))
+}
+
+// CheckEntries reports ErrProof unless the device signed the sums.
+func CheckEntries(signer oplog.DeviceID, system oplog.Hash, sums [][32]byte, s oplog.Signature) error {
+	return check(PublicKey(signer), signedEntries(system, sums), s)
+}
+
+func signedEntries(system oplog.Hash, sums [][32]byte) []byte {
 	message := proof(tagEntries, system)
 	for _, sum := range sums {
 		message = append(message, sum[:]...)
 	}
-	return signer.signing.sign(message)
+	return message
 }
 
 func proof(tag string, system oplog.Hash, parts ...[]byte) []byte {

@@ -33,6 +33,18 @@ func EncryptFile(w io.Writer, to []Recipient) (io.WriteCloser, error) {
 	return age.Encrypt(w, ageRecipients(to)...)
 }
 
+// EncryptBytes is EncryptFile for a file in memory.
+func EncryptBytes(plain []byte, to ...Recipient) ([]byte, error) {
+	var content bytes.Buffer
+	w, err := EncryptFile(&content, to)
+	if err != nil {
+		return nil, err
+	}
+	_, err = w.Write(plain)
+	err = errors.Join(err, w.Close())
+	return content.Bytes(), err
+}
+
 // DecryptFile returns a reader of what EncryptFile encrypted, opened with whichever of the keys fits. It fails with
 // ErrDamaged for what is no such file, and with ErrNotForYou; what it returns fails with ErrDamaged where the file was
 // truncated or changed. It holds little in memory, whatever r holds.

@@ -80,6 +80,17 @@ func VerifyRun(system Hash, known Tip, run *Run) (Verified, error) {
 	return v, nil
 }
 
+// DecodeLoose reads an entry that came without its log. Nothing shows that its device wrote it, and its Hash is zero.
+func DecodeLoose(at Place, r Record) (Link, error) {
+	l := Link{Record: r}
+	if l.Position = (Position{Device: at.Device, Seq: at.Seq}); l.State != Present {
+		l.Private = nil
+	}
+	err := l.decodeBody(l.Body)
+	l.resolvePrivate(nil)
+	return l, err
+}
+
 // fits checks that a signed run continues the known log. On failure it returns the seq at fault.
 func (v *Verified) fits(system Hash, known Tip, run *Run) (uint64, error) {
 	first := &v.Links[0]

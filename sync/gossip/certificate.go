@@ -14,9 +14,10 @@ import (
 	"settle.example/settle/sync/oplog"
 )
 
-// The two protocols of the one port, selected by ALPN (RFC 7301).
+// The protocols of the one port, selected by ALPN (RFC 7301).
 const (
 	protocolLog    = "settle-log/1"    // entries, between any two machines
+	protocolVisit  = "settle-visit/1"  // a partial member's own records
 	protocolGossip = "settle-gossip/1" // memberlist, within a pool
 )
 

@@ -26,6 +26,11 @@ type Config struct {
 	// Admission decides who is a member.
 	Admission Admission
 
+	// Visits serves partial members, or this machine if it is one. Nil refuses them.
+	Visits Visits
+	// Visited is called after each visit. It must not block.
+	Visited func(oplog.DeviceID, Visited)
+
 	// Proof is sent to peers that do not know this device: see replica.Config.
 	Proof []*oplog.Run
 	// AlwaysOn says that this machine is up day and night: others prefer it, and
@@ -115,6 +120,7 @@ type Pace struct {
 	Seek      time.Duration // between checks for missing links and pool members
 	Retry     time.Duration // before an address that failed is tried again; doubles at each failure
 	RetryCap  time.Duration // and at most this long
+	Visit     time.Duration // between a partial member's visits, if its source has few
 	Heartbeat time.Duration // a link that is silent for three of these is dead
 	Save      time.Duration // between writes of the address book
 	Discover  time.Duration // between mDNS queries
@@ -126,7 +132,7 @@ func LANPace() Pace {
 	return Pace{
 		Gossip: 200 * time.Millisecond, Probe: 3 * time.Second, Patience: 1500 * time.Millisecond,
 		Exchange: 30 * time.Second, Dial: 8 * time.Second, Seek: time.Second,
-		Retry: time.Second, RetryCap: 15 * time.Second, Heartbeat: 10 * time.Second,
+		Retry: time.Second, RetryCap: 15 * time.Second, Visit: 5 * time.Second, Heartbeat: 10 * time.Second,
 		Save: 30 * time.Second, Discover: time.Minute, Refused: 10 * time.Second,
 	}
 }
@@ -154,7 +160,7 @@ func Loopback() Config {
 	c.Listen, c.Discover, c.Network = "127.0.0.1:0", false, &TCP{}
 	c.Pace.Gossip, c.Pace.Probe, c.Pace.Patience = 50*time.Millisecond, 250*time.Millisecond, 200*time.Millisecond
 	c.Pace.Exchange, c.Pace.Dial, c.Pace.Seek = 2*time.Second, 2*time.Second, 50*time.Millisecond
-	c.Pace.Retry, c.Pace.RetryCap = 50*time.Millisecond, time.Second
+	c.Pace.Retry, c.Pace.RetryCap, c.Pace.Visit = 50*time.Millisecond, time.Second, 200*time.Millisecond
 	c.Pace.Heartbeat, c.Pace.Save, c.Pace.Refused = time.Second, time.Second, time.Second
 	c.Limits.HandshakeRate, c.Limits.TotalRate, c.Limits.HandshakesPerAddress = 1000, 1000, 64
 	return c

@@ -25,8 +25,8 @@ type dialler struct {
 	proxy    atomic.Value // the last proxyError, or an empty one once a dial has got through
 }
 
-// dial connects to the address with the protocol. want is the expected device; zero accepts any.
-func (d *dialler) dial(ctx context.Context, address, protocol string, want oplog.DeviceID) (*connection, error) {
+// dial connects to the address with one of the protocols. want is the expected device; zero accepts any.
+func (d *dialler) dial(ctx context.Context, address string, want oplog.DeviceID, protocols ...string) (*connection, error) {
 	if err := CheckAddress(address); err != nil {
 		return nil, err
 	}
@@ -41,8 +41,8 @@ func (d *dialler) dial(ctx context.Context, address, protocol string, want oplog
 		d.counters.dialsFailed.Add(1)
 		return nil, err
 	}
-	config := tlsConfig(d.cert, protocol)
-	if protocol == protocolGossip {
+	config := tlsConfig(d.cert, protocols...)
+	if protocols[0] == protocolGossip {
 		// Addresses need no post-quantum protection, and the handshake is a third faster without it.
 		config.CurvePreferences = []tls.CurveID{tls.X25519}
 	}
@@ -61,7 +61,7 @@ func (d *dialler) dial(ctx context.Context, address, protocol string, want oplog
 		shut(conn)
 		return nil, err
 	}
-	return &connection{Conn: conn, device: device, protocol: protocol, dialled: true, address: address}, nil
+	return &connection{Conn: conn, device: device, protocol: conn.ConnectionState().NegotiatedProtocol, dialled: true, address: address}, nil
 }
 
 // maxAddress bounds an address, in bytes: a DNS name has at most 253.

@@ -15,6 +15,7 @@ import (
 	"github.com/hashicorp/mdns"
 
 	"settle.example/settle/sync/oplog"
+	"settle.example/settle/sync/replica"
 )
 
 // What is announced on the local network (RFC 6763).
@@ -93,7 +94,7 @@ func (n *Node) browse() {
 	for {
 		select {
 		case e := <-found:
-			if all, err := discovered(e); err == nil && (all[0].Device == n.self || n.member(all[0].Device) || !n.member(n.self)) {
+			if all, err := discovered(e); err == nil && n.mayDiscover(all[0].Device) {
 				n.found(all)
 			}
 		default:
@@ -170,4 +171,10 @@ func discovered(e *mdns.ServiceEntry) ([]Address, error) {
 		return nil, errAnnouncement
 	}
 	return all, nil
+}
+
+// mayDiscover allows members, or anyone while this machine is joining. Partial members have no use for each other.
+func (n *Node) mayDiscover(id oplog.DeviceID) bool {
+	self, other := n.config.Admission.Standing(n.self), n.config.Admission.Standing(id)
+	return id == n.self || other == replica.Member || self == replica.Unknown || self == replica.Member && other == replica.Partial
 }

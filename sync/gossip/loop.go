@@ -332,6 +332,10 @@ func (l *loop) do(effect replica.Effect) {
 		if k == nil {
 			return
 		}
+		if e.Reason == replica.OnlyOwn {
+			l.turnToVisit(k)
+			return
+		}
 		n.counters.linksRefused.Add(1)
 		if k.standing == replica.Revoked && n.config.Removed != nil {
 			n.config.Removed(e.Peer)

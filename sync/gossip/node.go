@@ -26,6 +26,8 @@ type Node struct {
 	logger   *slog.Logger
 	inbox    *inbox
 	seekNow  chan struct{}      // wakes seek
+	visitors chan struct{}      // one for each visit that is being answered
+	changes  broadcast          // of the local log
 	instance [instanceSize]byte // distinguishes this process from another with our key
 
 	server *server // nil: outbound only
@@ -34,7 +36,8 @@ type Node struct {
 	pool *pool                  // nil: outbound only, or between two addresses
 	held map[oplog.DeviceID]int // connections that a device opened
 
-	digested atomic.Pointer[replica.Digest]
+	digested      atomic.Pointer[replica.Digest]
+	hearsStranger atomic.Bool // see visit.ask
 
 	ctx      context.Context // ends at Close
 	end      context.CancelFunc
@@ -63,7 +66,7 @@ func Start(ctx context.Context, config Config) (*Node, error) {
 	n := &Node{
 		config: config, self: self, cert: cert, counters: &counters{}, logger: config.Logger, inbox: newInbox(), seekNow: make(chan struct{}, 1),
 		peers: newPeers(self, config.Pace), instance: newInstance(),
-		held: map[oplog.DeviceID]int{},
+		held: map[oplog.DeviceID]int{}, visitors: make(chan struct{}, maxVisitors),
 	}
 	n.peers.alwaysOn, n.peers.watchesNodes = config.AlwaysOn, config.WatchesNodes
 	n.digested.Store(&replica.Digest{})
@@ -139,7 +142,12 @@ func (n *Node) Address() string {
 }
 
 // Grown notifies the node that logs grew by local commands, another process or a bundle.
-func (n *Node) Grown(held ...replica.Held) { n.inbox.put(func(i *inbox) { i.grow(held) }) }
+func (n *Node) Grown(held ...replica.Held) {
+	n.inbox.put(func(i *inbox) { i.grow(held) })
+	if slices.ContainsFunc(held, func(h replica.Held) bool { return h.Device == n.self }) {
+		n.changes.send()
+	}
+}
 
 // Forked notifies the node that a fork was proven here, as by a bundle.
 func (n *Node) Forked(fork replica.Forked) {
@@ -173,15 +181,18 @@ func (n *Node) poolNow() *pool {
 // tried soon.
 func (n *Node) AddPeers(peers ...Address) { n.peers.add(true, peers...) }
 
-// member reports whether a device is an active member.
+// member reports whether a device is an active member with which this one shares whole logs.
 func (n *Node) member(id oplog.DeviceID) bool {
-	return n.config.Admission.Standing(id) == replica.Member
+	return n.config.Admission.Standing(id) == replica.Member && !n.isPartial(n.self)
 }
 
 // standing returns a peer's membership. A machine that is still joining knows no members, so it trusts the peers that
 // it dials: their entries are verified anyway.
 func (n *Node) standing(conn *connection) replica.Standing {
 	s := n.config.Admission.Standing(conn.device)
+	if s != replica.Revoked && n.isPartial(n.self) {
+		return replica.Partial
+	}
 	if s == replica.Unknown && (conn.dialled && n.config.Admission.Standing(n.self) == replica.Unknown || conn.device == n.self) {
 		return replica.Member
 	}
@@ -205,6 +216,8 @@ func (n *Node) accept(conn *connection) {
 		return
 	}
 	switch {
+	case conn.protocol == protocolVisit:
+		n.running.Go(func() { _, _ = n.visit(conn) }) // it is the dialler who tries again
 	case conn.protocol == protocolLog && conn.device == n.self:
 		n.running.Go(func() { n.recognise(conn) })
 	case conn.protocol == protocolLog:

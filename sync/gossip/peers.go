@@ -25,6 +25,8 @@ type peers struct {
 	devices   map[oplog.DeviceID]*deviceState
 	endpoints map[string]*endpoint
 	dirty     bool // something is to be saved
+	visitors  int  // see visitPause
+	counted   time.Time
 }
 
 // deviceState is what is known of another device.
@@ -38,6 +40,9 @@ type deviceState struct {
 	lacking  time.Time      // when its log was last found to lack entries that no link brings
 	theirs   replica.Digest // its last digest
 	ours     replica.Digest // ours at that time
+
+	visit     visitState
+	comesToUs bool // it dialled for the last visit
 }
 
 // endpoint is an address that can be dialled.
@@ -50,6 +55,7 @@ type endpoint struct {
 	dial    attempt
 	join    attempt
 
+	offer    string    // the protocol that a refusal has called for; empty goes by the standings
 	dialled  time.Time // when it was last dialled
 	answered bool      // and somebody answered
 	full     time.Time // when its last link ended because it was busy; zero if that ended otherwise
@@ -212,7 +218,7 @@ func (p *peers) reached(address string, id oplog.DeviceID, degree int, now time.
 	}
 	at := p.endpoint(address, id)
 	at.good, p.dirty = now, true
-	at.self, at.answered = id == p.self, true
+	at.self, at.answered, at.offer = id == p.self, true, ""
 	return answered < maxOutbound(degree)
 }
 
@@ -221,6 +227,7 @@ func (p *peers) missed(address string, now time.Time) {
 	defer p.mu.Unlock()
 	if at := p.endpoints[address]; at != nil {
 		at.dial.failed(p.pace, at.good, now)
+		p.of(at).visit.until = time.Time{}
 	}
 }
 

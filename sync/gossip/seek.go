@@ -36,8 +36,8 @@ func (n *Node) seek() {
 	defer moved.Stop()
 	var exchanged time.Time
 	for {
-		for _, at := range n.peers.toDial(n.config.Degree, time.Now(), n.allowed) {
-			call(func() { n.dial(at.address, at.device) })
+		for _, at := range n.toCall(time.Now()) {
+			call(func() { n.dial(at) })
 		}
 		p := n.poolNow()
 		if p != nil && n.member(n.self) {
@@ -65,20 +65,20 @@ func (n *Node) seek() {
 
 // dial opens a link with whichever device has the address now. Hanging up on an unexpected one to dial again would not do:
 // it can refuse the second connection as a duplicate of the first.
-func (n *Node) dial(address string, want oplog.DeviceID) {
-	conn, err := n.dialler.dial(n.ctx, address, protocolLog, oplog.DeviceID{})
+func (n *Node) dial(at endpoint) {
+	address := at.address
+	conn, err := n.dialler.dial(n.ctx, address, oplog.DeviceID{}, n.protocolsFor(at)...)
 	if err != nil {
 		n.peers.missed(address, time.Now())
 		return
 	}
 	wanted := n.peers.reached(address, conn.device, n.config.Degree, time.Now())
-	if conn.device != want { // the device is known now, so the pool can be joined
-		select {
-		case n.seekNow <- struct{}{}:
-		default:
-		}
+	if conn.device != at.device { // the device is known now, so the pool can be joined
+		n.seekSoon()
 	}
 	switch {
+	case conn.protocol == protocolVisit:
+		n.visitAt(conn)
 	case conn.device == n.self:
 		n.recognise(conn)
 	case !n.allowed(conn.device):
@@ -89,6 +89,13 @@ func (n *Node) dial(address string, want oplog.DeviceID) {
 		n.peers.linkEnded(address, true, time.Now())
 	default:
 		n.inbox.put(func(i *inbox) { i.open(conn) })
+	}
+}
+
+func (n *Node) seekSoon() {
+	select {
+	case n.seekNow <- struct{}{}:
+	default:
 	}
 }
 

@@ -72,7 +72,7 @@ type server struct {
 
 func newServer(listener net.Listener, cert tls.Certificate, limits Limits, c *counters, accept func(*connection)) *server {
 	d := &server{
-		listener: listener, config: tlsConfig(cert, protocolLog, protocolGossip),
+		listener: listener, config: tlsConfig(cert, protocolVisit, protocolLog, protocolGossip),
 		timeout: limits.HandshakeTimeout, accept: accept, counters: c,
 		limiter: newLimiter(limits), handshaking: map[net.Conn]struct{}{},
 	}

@@ -37,7 +37,7 @@ type Peer struct {
 // Status returns a snapshot. After Close no peer has a link.
 func (n *Node) Status(ctx context.Context) Status {
 	s := Status{Self: n.self, Address: n.Address()}
-	if p := n.poolNow(); p != nil {
+	if p := n.poolNow(); p != nil && !n.isPartial(n.self) {
 		s.Pool = p.members()
 	}
 	answer := make(chan view, 1)
@@ -60,7 +60,9 @@ func (n *Node) Status(ctx context.Context) Status {
 			at = len(s.Peers)
 			s.Peers = append(s.Peers, Peer{Device: links[i].Peer})
 		}
-		s.Peers[at].Link, s.Peers[at].Seen = &links[i], now
+		if links[i].Standing != replica.Partial {
+			s.Peers[at].Link, s.Peers[at].Seen = &links[i], now
+		}
 	}
 	return s
 }
@@ -71,7 +73,7 @@ func (p *peers) all(now time.Time) []Peer {
 	defer p.mu.Unlock()
 	all := slices.Grow([]Peer(nil), len(p.devices))
 	for _, d := range p.devices {
-		peer := Peer{Device: d.id, Address: d.pooled, AlwaysOn: d.alwaysOn, InPool: d.pooled != "", Seen: d.seen}
+		peer := Peer{Device: d.id, Address: d.pooled, AlwaysOn: d.alwaysOn, InPool: d.pooled != "", Seen: d.seen, Link: d.visit.asLink(d.id, now)}
 		if peer.InPool {
 			peer.Seen = now
 		}
@@ -109,7 +111,9 @@ func (n *Node) notice(e replica.Notice, k *link) {
 	switch e.Kind {
 	case replica.PeerRefused:
 		attrs = append(attrs, slog.String("reason", e.Reason.String()))
-		level = slog.LevelWarn
+		if e.Reason != replica.OnlyOwn {
+			level = slog.LevelWarn
+		}
 	case replica.PeerForeign, replica.PeerOutdated:
 		level = slog.LevelWarn
 	case replica.RunRefused:

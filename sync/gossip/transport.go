@@ -115,7 +115,7 @@ func (t *transport) DialAddressTimeout(to memberlist.Address, timeout time.Durat
 
 // call dials a member and greets it.
 func (t *transport) call(ctx context.Context, address string, device oplog.DeviceID, kind byte) (*connection, error) {
-	conn, err := t.dialler.dial(ctx, address, protocolGossip, device)
+	conn, err := t.dialler.dial(ctx, address, device, protocolGossip)
 	if err != nil {
 		return nil, err
 	}

@@ -108,7 +108,7 @@ func parseRefused(b []byte) (r Reason, at time.Time, err error) {
 	if err := p.done(); err != nil {
 		return NoReason, at, err
 	}
-	if r < NotAMember || r > ProofUsed {
+	if r < NotAMember || r > OnlyOwn {
 		return NoReason, at, malformed("a refusal for no reason")
 	}
 	return r, at, nil

@@ -265,7 +265,7 @@ func (e *Engine) refuseForeign(l *link) {
 
 // refuseOutdated refuses a peer with an earlier protocol. Anyone can call, so the driver does not hear of a stranger who did.
 func (e *Engine) refuseOutdated(l *link) {
-	if l.standing == Member || l.dialled {
+	if l.standing == Member || l.standing == Partial || l.dialled {
 		e.emit(Notice{Kind: PeerOutdated, Link: l.id, Peer: l.peer})
 	}
 	e.refuse(l, OtherProtocol)

@@ -47,6 +47,13 @@ func (e *Engine) judge(l *link, s Standing, why Reason) {
 		}
 	case Revoked:
 		e.refuse(l, WasRevoked)
+	case Partial:
+		e.showProof(l)
+		if !l.greeted { // without a digest, which would show when anything changes
+			l.greeted = true
+			e.send(l, hello{version: version, system: e.c.System, at: e.clock()}.frame())
+		}
+		e.finishHandshake(l)
 	default:
 		if l.probation || e.startProbation(l, why) {
 			return
@@ -90,6 +97,10 @@ func (e *Engine) onHello(l *link, b []byte) Reason {
 
 // finishHandshake compares the digests of both hellos. Both ends compare the same pair, so they agree on the result.
 func (e *Engine) finishHandshake(l *link) {
+	if l.hello != nil && l.standing == Partial {
+		e.refuse(l, OnlyOwn)
+		return
+	}
 	if l.hello == nil || !l.greeted || l.established {
 		return
 	}
@@ -148,7 +159,7 @@ func (e *Engine) onWho(l *link, b []byte) Reason {
 // showProof sends this device's proof to a member or a dialled peer that asked for it. A stranger that dialled in must
 // prove itself first.
 func (e *Engine) showProof(l *link) {
-	if !l.sawWho || l.sentProof || l.standing != Member && !l.dialled || len(e.c.Proof) == 0 {
+	if !l.sawWho || l.sentProof || l.standing != Member && l.standing != Partial && !l.dialled || len(e.c.Proof) == 0 {
 		return
 	}
 	l.sentProof = true

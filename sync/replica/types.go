@@ -43,17 +43,18 @@ const (
 	Unknown Standing = iota // no membership known here: it may show its proof
 	Member                  // an active member
 	Revoked                 // was a member: it is refused
+	Partial                 // a member that gets no logs, or any peer of one: it is refused once its version is known
 )
 
 // String returns a word for logs.
 func (s Standing) String() string {
-	return name(s, "unknown", "member", "revoked")
+	return name(s, "unknown", "member", "revoked", "partial")
 }
 
 // Reason says why the engine closes a link, or why a peer refused it.
 type Reason uint8
 
-// The reasons. The first six travel in a refused frame.
+// The reasons. The first seven travel in a refused frame.
 const (
 	NoReason      Reason = iota
 	NotAMember           // the device is unknown and its proof, if any, did not help
@@ -61,6 +62,7 @@ const (
 	OtherSystem          // the two belong to different systems
 	OtherProtocol        // no version of the protocol in common
 	ProofUsed            // another device has used the same admission
+	OnlyOwn              // one of the two only holds its owner's records
 	Malformed            // bytes that no engine sends
 	OutOfPlace           // a frame that does not belong there
 	Faulty               // entries, parts or proofs that do not verify
@@ -71,7 +73,7 @@ const (
 // String returns words for logs.
 func (r Reason) String() string {
 	return name(r, "no reason", "not a member", "membership revoked", "another system", "another protocol", "proof used before",
-		"malformed frame", "frame out of place", "entries that do not verify", "stalled", "more than was asked for")
+		"only own records", "malformed frame", "frame out of place", "entries that do not verify", "stalled", "more than was asked for")
 }
 
 func name[N ~uint8](n N, names ...string) string {

@@ -182,7 +182,7 @@ func (c *connection) sharing(ctx context.Context, st replication.Status) (ui.Sha
 	}
 	others, self := 0, c.store.Device()
 	for id, s := range standings {
-		if s == sqlite.AdmissionMember && core.DeviceID(id) != self {
+		if s.IsMember() && core.DeviceID(id) != self {
 			others++
 		}
 	}

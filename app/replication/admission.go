@@ -3,6 +3,8 @@ package replication
 import (
 	"context"
 	"errors"
+	"maps"
+	"slices"
 	"sync"
 
 	"settle.example/settle/marketplace/sqlite"
@@ -17,6 +19,7 @@ type admission struct {
 
 	mu    sync.RWMutex
 	known map[oplog.DeviceID]replica.Standing // members and former members
+	alone bool                                // no other computer is full
 }
 
 var _ gossip.Admission = (*admission)(nil)
@@ -39,7 +42,7 @@ func (a *admission) refresh(ctx context.Context) (changed bool, err error) {
 		changed = changed || a.known[id] != known[id]
 	}
 	changed = changed || len(known) != len(a.known)
-	a.known = known
+	a.known, a.alone = known, !hasOtherFull(all, oplog.DeviceID(a.store.Device()))
 	return changed, nil
 }
 
@@ -47,6 +50,8 @@ func standingOf(s sqlite.Admission) replica.Standing {
 	switch s {
 	case sqlite.AdmissionMember:
 		return replica.Member
+	case sqlite.AdmissionPartial:
+		return replica.Partial
 	case sqlite.AdmissionRevoked:
 		return replica.Revoked
 	}
@@ -58,6 +63,21 @@ func (a *admission) Standing(device oplog.DeviceID) replica.Standing {
 	a.mu.RLock()
 	defer a.mu.RUnlock()
 	return a.known[device]
+}
+
+// counts reports whether a computer's receipt makes this one's work shared. A partial one keeps only some of it, so it
+// counts only if there is nobody else to share with.
+func (a *admission) counts(device oplog.DeviceID) bool {
+	a.mu.RLock()
+	defer a.mu.RUnlock()
+	return a.known[device] == replica.Member || a.known[device] == replica.Partial && a.alone
+}
+
+// areAllPartial reports whether there are other computers, but no full ones.
+func (a *admission) areAllPartial() bool {
+	a.mu.RLock()
+	defer a.mu.RUnlock()
+	return a.alone && slices.Contains(slices.Collect(maps.Values(a.known)), replica.Partial)
 }
 
 // Admit implements gossip.Admission. A proof that admits nobody is not stored: anybody could send it.

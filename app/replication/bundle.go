@@ -4,13 +4,13 @@ import (
 	"errors"
 	"time"
 
+	"settle.example/settle/app/replication/folder"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/sync/identity"
 	"settle.example/settle/sync/oplog"
 )
 
-// Contents is the header of a bundle: a file that carries entries and photos without a network. It is encrypted to all
-// members. DESIGN.md has its bytes.
+// Contents is the header of a bundle: a file that carries entries and photos without a network. DESIGN.md has its bytes.
 type Contents struct {
 	Version int // of the format
 	System  oplog.Hash
@@ -24,6 +24,13 @@ type Contents struct {
 
 // IsOutdated reports whether an earlier version of Settle made the bundle. That version cannot open this one's.
 func (c *Contents) IsOutdated() bool { return c.Version < bundleVersion }
+
+func newContents(system oplog.Hash, from oplog.DeviceID) Contents {
+	return Contents{Version: bundleVersion, System: system, From: from, Made: time.Now().UTC().Truncate(time.Second)}
+}
+
+// head returns how far the exporter held a log.
+func (c *Contents) head(log oplog.DeviceID) oplog.Held { return (*folder.Header)(c).Head(log) }
 
 // Bounds of a bundle.
 const (
@@ -48,6 +55,8 @@ var (
 		"If you still have access, give the sender a transfer file from this computer, then ask for a new file. "+
 		"If you are still joining, you need the transfer file "+
 		"that was made for your invitation. If there is none, ask for a new invitation with its own transfer file.")
+	errTooMuch = core.Errorf(core.Refused, "A host or volunteer has more records than one transfer file can give them. "+
+		"Tell your Settle registrar (who manages access).")
 	errForeign = core.Errorf(core.Refused, "This transfer file belongs to a different Settle system. "+
 		"Nothing has been imported.")
 	errNewer = core.Errorf(core.Invalid, "This transfer file was saved in a newer version of Settle. "+

@@ -9,21 +9,21 @@ import (
 	"io/fs"
 	"os"
 	"slices"
-	"time"
 
 	"settle.example/settle/internal/disk"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite"
-	"settle.example/settle/sync/identity"
 	"settle.example/settle/sync/oplog"
 	"settle.example/settle/sync/replica"
 )
 
 // Exporting says what goes into a bundle.
 type Exporting struct {
-	// Since omits what the exporter of another bundle already held. Nil omits nothing.
+	// Since omits what the exporter of another bundle already held. If that is a partial computer, the file is only for
+	// it. Nil omits nothing.
 	Since *Contents
-	// For is an invitation whose holder may open the bundle too. Nil means members only.
+	// For is an invitation whose holder may open the bundle too. A host's or volunteer's is only for them. Nil means
+	// members only.
 	For *Invitation
 	// NoPhotos leaves photos out.
 	NoPhotos bool
@@ -75,51 +75,6 @@ func ignoreMissing(err error) error {
 	return err
 }
 
-// audience is a bundle's recipients, with the members just before they were chosen.
-type audience struct {
-	members map[oplog.DeviceID]sqlite.Admission
-	keys    []identity.Recipient
-}
-
-func audienceOf(ctx context.Context, store *sqlite.Store, o Exporting) (to audience, err error) {
-	if to.members, err = store.Standings(ctx); err == nil {
-		to.keys, err = readersOf(ctx, store, o)
-	}
-	return to, err
-}
-
-// readersOf returns a bundle's recipients: all known members or, while this device is joining, its inviter.
-func readersOf(ctx context.Context, store *sqlite.Store, o Exporting) ([]identity.Recipient, error) {
-	to, err := store.Recipients(ctx)
-	if err != nil {
-		return nil, err
-	}
-	if o.For != nil {
-		opening, err := o.For.OneUse.Opening()
-		if err != nil {
-			return nil, err
-		}
-		to = append(to, opening.Recipient())
-	}
-	j, waits, err := WaitsToJoin(ctx, store)
-	if err != nil {
-		return nil, err
-	}
-	if waits && j.Inviter != (identity.Recipient{}) {
-		to = append(to, j.Inviter)
-	}
-	switch {
-	case len(to) == 0:
-		return nil, core.Errorf(core.Refused, "You cannot save a transfer file until this computer has "+
-			"another member’s details. First, import the transfer file that was made for your invitation. "+
-			"If there is none, ask for a new invitation with its own transfer file.")
-	case len(to) > identity.MaxReaders:
-		return nil, core.Errorf(core.Refused, "You cannot save a transfer file because this system has more "+
-			"than %d computers.", identity.MaxReaders)
-	}
-	return to, nil
-}
-
 // exporter writes one bundle.
 type exporter struct {
 	ctx      context.Context
@@ -131,14 +86,18 @@ type exporter struct {
 	removals []oplog.Range // written before the ranges, which they may overlap
 	photos   []core.BlobID
 	done     int
+
+	attached []byte         // the item of a list or an excerpt
+	answer   *sqlite.Answer // of an envelope
+
+	isPartial  bool          // it is a partial computer's bundle
+	isWhole    bool          // with all that it holds on its list
+	isWithheld bool          // apart from its own log: see visits.request
+	wants      []oplog.Place // private parts that its source lacks
 }
 
 func exportTo(ctx context.Context, store *sqlite.Store, out io.Writer, to audience, o Exporting) (Contents, error) {
-	e := &exporter{ctx: ctx, store: store, o: o}
-	if err := e.plan(); err != nil {
-		return Contents{}, err
-	}
-	encrypted, err := identity.EncryptFile(out, to.keys)
+	e, encrypted, err := to.begin(ctx, store, out, o)
 	if err != nil {
 		return Contents{}, err
 	}
@@ -171,15 +130,18 @@ func (e *exporter) body() error {
 			return err
 		}
 	}
+	if _, err := e.w.Write(e.attached); err != nil {
+		return err
+	}
 	return e.blobs()
 }
 
-// checkReaders fails if a reader was removed during the export, since the file may have entries from after that.
+// checkReaders fails if a reader was removed or lost a role during the export, since the file may have entries from after that.
 func (e *exporter) checkReaders(to audience) error {
 	now, err := e.store.Standings(e.ctx)
 	for id, is := range now {
-		if is == sqlite.AdmissionRevoked && to.members[id] != is {
-			return core.Errorf(core.Changed, "A computer was removed while Settle was saving the file. Save it again.")
+		if was := to.members[id]; is == sqlite.AdmissionRevoked && was != is || is == sqlite.AdmissionPartial && was == sqlite.AdmissionMember {
+			return core.Errorf(core.Changed, "Someone’s access changed while Settle was saving the file. Save it again.")
 		}
 	}
 	return err
@@ -202,9 +164,7 @@ func (e *exporter) plan() error {
 	if err != nil {
 		return err
 	}
-	e.contents = Contents{
-		Version: bundleVersion, System: system, From: oplog.DeviceID(e.store.Device()), Made: time.Now().UTC().Truncate(time.Second),
-	}
+	e.contents = newContents(system, oplog.DeviceID(e.store.Device()))
 	theirs := map[oplog.DeviceID]uint64{}
 	var seen []uint64
 	if e.o.Since != nil {
@@ -222,6 +182,9 @@ func (e *exporter) plan() error {
 		}
 		seen = e.o.Since.Shown
 	}
+	for _, at := range e.wants {
+		theirs[at.Device] = min(theirs[at.Device], max(at.Seq, 1)-1)
+	}
 	if e.contents.Held, err = e.store.Heads(e.ctx); err != nil {
 		return err
 	}
@@ -231,7 +194,7 @@ func (e *exporter) plan() error {
 			e.contents.Entries += h.Seq - from + 1
 		}
 	}
-	if len(e.ranges) > 0 {
+	if len(e.ranges) > 0 && !e.isPartial {
 		if err := e.planRemovals(theirs); err != nil {
 			return err
 		}
@@ -259,13 +222,16 @@ func (e *exporter) planPhotos(seen []uint64) error {
 	return nil
 }
 
-// forks writes all fork proofs.
+// forks writes the fork proofs. They hold entries, so an envelope only has its reader's.
 func (e *exporter) forks() error {
 	cuts, err := e.store.Cuts(e.ctx)
 	if err != nil {
 		return err
 	}
 	for _, c := range cuts {
+		if e.answer != nil && !slices.Contains(e.answer.Own, c.Device) {
+			continue
+		}
 		a, b, err := e.store.ForkProof(e.ctx, c.Device)
 		if err != nil || a == nil {
 			return err

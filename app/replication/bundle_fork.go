@@ -44,7 +44,7 @@ func (i *importer) storeFork(a, b *oplog.Run) (bool, error) {
 	if err != nil {
 		return false, err
 	}
-	i.held[a.Device] = left
+	i.heads[a.Device] = left
 	if at, ok := i.cuts[cut.Device]; !cut.Device.IsZero() && (!ok || at != cut.At) {
 		i.cuts[cut.Device] = cut.At
 		i.done.Forks++

@@ -24,10 +24,13 @@ func firstLine(version int) string { return bundleName + strconv.Itoa(version) +
 
 // The kinds of items behind the header.
 const (
-	itemRuns  = 'R' // a frame of runs, as replica.PackRuns makes them
-	itemFork  = 'F' // two frames of one run each: the proof of a fork
-	itemPhoto = 'P' // a length and the bytes of a photo
-	itemEnd   = 'E' // nothing follows
+	itemRuns    = 'R' // a frame of runs, as replica.PackRuns makes them
+	itemFork    = 'F' // two frames of one run each: the proof of a fork
+	itemPhoto   = 'P' // a length and the bytes of a photo
+	itemList    = 'L' // a length and a partial computer's list, as sync/excerpt signs it
+	itemExcerpt = 'X' // the same for an excerpt
+	itemPadding = 'Z' // a length and that many zeros
+	itemEnd     = 'E' // nothing follows
 )
 
 // bytes encodes the header.
@@ -77,6 +80,22 @@ func (f *fields) u64() uint64 {
 	var b [8]byte
 	f.fill(b[:])
 	return binary.BigEndian.Uint64(b[:])
+}
+
+// sized reads a length and that many bytes. It allocates no more than what has come in.
+func (f *fields) sized(most uint32) []byte {
+	n := f.u32()
+	if f.err == nil && n > most {
+		f.err = io.ErrUnexpectedEOF
+	}
+	if f.err != nil {
+		return nil
+	}
+	var content []byte
+	if content, f.err = io.ReadAll(io.LimitReader(f.r, int64(n))); f.err == nil && len(content) < int(n) {
+		f.err = io.ErrUnexpectedEOF
+	}
+	return content
 }
 
 // readContents reads a header. It allocates no more than what has come in.

@@ -7,12 +7,14 @@ import (
 	"errors"
 	"io"
 	"os"
+	"time"
 
 	"settle.example/settle/app/invite"
 	"settle.example/settle/internal/disk"
 	"settle.example/settle/marketplace/computer"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite"
+	"settle.example/settle/sync/excerpt"
 	"settle.example/settle/sync/identity"
 	"settle.example/settle/sync/oplog"
 	"settle.example/settle/sync/replica"
@@ -101,11 +103,10 @@ func withBundle(ctx context.Context, store *sqlite.Store, file string, keys []id
 			"file again.")
 	}
 	defer func() { _ = in.Close() }() // it is only read
-	plain, err := identity.DecryptFile(invite.RecordsIn(in), keys...)
+	r, err := decryptBundle(invite.RecordsIn(in), keys)
 	if err != nil {
 		return decryptError(err, false)
 	}
-	r := bufio.NewReaderSize(plain, 64<<10)
 	c, err := readContents(r)
 	if err != nil {
 		return err
@@ -150,10 +151,16 @@ type importer struct {
 	o     Importing
 	done  Imported
 
-	inFolder bool                      // so the header is only believed once its writer is known to be a member
-	only     func(oplog.DeviceID) bool // the logs to take; nil takes all
+	noReceipt      bool                      // the caller decides whether to believe the header
+	only           func(oplog.DeviceID) bool // the logs to take, and no excerpt; nil takes all
+	isFromStranger bool                      // nothing is stored unless an excerpt shows who it is
+	refusesExcerpt bool
 
-	held   map[oplog.DeviceID]oplog.Held
+	held       *excerpt.List // if it is a partial computer's bundle
+	signedList []byte
+	taken      *excerpt.Excerpt // if it is an envelope
+
+	heads  map[oplog.DeviceID]oplog.Held // nil until load
 	cuts   map[oplog.DeviceID]uint64
 	owed   map[oplog.Place]bool // private parts that are lacking here
 	runs   []*oplog.Run         // read and not stored yet
@@ -162,9 +169,6 @@ type importer struct {
 }
 
 func (i *importer) run() error {
-	if err := i.load(); err != nil {
-		return err
-	}
 	for {
 		if err := i.ctx.Err(); err != nil {
 			return err
@@ -173,45 +177,71 @@ func (i *importer) run() error {
 		if err != nil {
 			return errors.Join(i.flush(), torn(err))
 		}
-		if kind != itemRuns {
+		if kind != itemRuns && kind != itemExcerpt {
 			if err := i.flush(); err != nil {
 				return err
 			}
 		}
-		switch kind {
-		case itemRuns:
-			err = i.entries()
-		case itemFork:
-			err = i.fork()
-		case itemPhoto:
-			err = i.photo()
-		case itemEnd:
-			if _, err := i.r.ReadByte(); !errors.Is(err, io.EOF) {
-				return errTorn
-			}
-			if i.inFolder {
-				return i.store.Flush(i.ctx)
-			}
-			if err := recordHolder(i.ctx, i.store, &i.done.Contents, computer.ByHand); err != nil {
-				return err
-			}
-			if err := i.noteCaughtUp(); err != nil {
-				return err
-			}
-			return i.store.Flush(i.ctx) // the file may be removed after this
-		default:
-			err = errTorn
+		if kind == itemEnd {
+			return i.end()
 		}
-		if err != nil {
+		if err := i.item(kind); err != nil {
 			return errors.Join(err, i.flush())
 		}
 	}
 }
 
+func (i *importer) item(kind byte) error {
+	switch kind {
+	case itemRuns:
+		return i.entries()
+	case itemFork:
+		return i.fork()
+	case itemList:
+		return i.list()
+	case itemExcerpt:
+		return i.excerpt()
+	case itemPhoto:
+		return i.photo()
+	case itemPadding:
+		return i.padding()
+	}
+	return errTorn
+}
+
+func (i *importer) end() error {
+	if _, err := i.r.ReadByte(); !errors.Is(err, io.EOF) {
+		return errTorn
+	}
+	if !i.noReceipt {
+		if err := errors.Join(i.noteList(), recordHolder(i.ctx, i.store, &i.done.Contents, i.held != nil, computer.ByHand)); err != nil {
+			return err
+		}
+		if err := i.noteCaughtUp(); err != nil {
+			return err
+		}
+	}
+	if i.noReceipt && i.done.isOld() {
+		return nil
+	}
+	return i.store.Flush(i.ctx) // the file may be removed after this, or its writer may drop what it sent
+}
+
+func (i *importer) noteList() error {
+	if i.held == nil {
+		return nil
+	}
+	return i.store.NoteList(i.ctx, i.held, i.signedList, time.Now())
+}
+
 // noteCaughtUp tells the store if it now holds all that the exporter did.
 func (i *importer) noteCaughtUp() error {
+	maker, err := i.store.Admission(i.ctx, i.done.From)
+	if err = errors.Join(err, i.load()); err != nil || maker == sqlite.AdmissionPartial || i.taken != nil {
+		return err
+	}
 	for _, theirs := range i.done.Held {
-		if _, cut := i.cuts[theirs.Device]; !cut && i.held[theirs.Device].Seq < theirs.Seq {
+		if _, cut := i.cuts[theirs.Device]; !cut && i.heads[theirs.Device].Seq < theirs.Seq {
 			return nil
 		}
 	}
@@ -232,14 +262,18 @@ func torn(err error) error {
 // maxOwed bounds the private parts that one bundle is searched for.
 const maxOwed = 1 << 16
 
+// load reads what is here. A partial computer's visit seldom brings entries, and then costs its source nothing for each log.
 func (i *importer) load() error {
+	if i.heads != nil {
+		return nil
+	}
 	heads, err := i.store.Heads(i.ctx)
 	if err != nil {
 		return err
 	}
-	i.held = make(map[oplog.DeviceID]oplog.Held, len(heads))
+	i.heads = make(map[oplog.DeviceID]oplog.Held, len(heads))
 	for _, h := range heads {
-		i.held[h.Device] = h
+		i.heads[h.Device] = h
 	}
 	cuts, err := i.store.Cuts(i.ctx)
 	if err != nil {
@@ -266,6 +300,9 @@ func (i *importer) entries() error {
 	runs, err := replica.UnpackRuns(frame)
 	if err != nil {
 		return errTorn
+	}
+	if err := i.load(); err != nil {
+		return err
 	}
 	for _, run := range runs {
 		i.step(len(run.Records))
@@ -294,7 +331,7 @@ func (i *importer) skips(run *oplog.Run) bool { return i.only != nil && !i.only(
 
 // known reports whether a run adds no entries. If it holds another history, the fork proof is stored.
 func (i *importer) known(run *oplog.Run) (bool, error) {
-	h := i.held[run.Device]
+	h := i.heads[run.Device]
 	if run.Last() > h.Seq {
 		return false, nil
 	}
@@ -337,18 +374,23 @@ func (i *importer) parts(run *oplog.Run) error {
 
 // flush stores what was read.
 func (i *importer) flush() error {
-	if len(i.runs) == 0 {
+	if len(i.runs) == 0 || i.isFromStranger {
 		return nil
 	}
+	return i.storeRuns(func(runs []*oplog.Run) (sqlite.Appended, error) { return i.store.Append(i.ctx, runs...) })
+}
+
+// storeRuns gives what was read to one of the store's methods.
+func (i *importer) storeRuns(store func([]*oplog.Run) (sqlite.Appended, error)) error {
 	runs := i.runs
 	i.runs, i.size = nil, 0
-	done, err := i.store.Append(i.ctx, runs...)
-	if err != nil {
+	done, err := store(runs)
+	if err = errors.Join(err, i.load()); err != nil {
 		return err
 	}
 	i.done.New += done.Entries
 	for _, h := range done.Held {
-		i.held[h.Device] = h
+		i.heads[h.Device] = h
 	}
 	for _, fault := range done.Faults {
 		if errors.Is(fault, oplog.ErrDuplicate) {
@@ -383,8 +425,8 @@ func (i *importer) fork() error {
 		}
 		pair[n] = runs[0]
 	}
-	if i.skips(pair[0]) {
-		return nil
+	if err := i.load(); err != nil || i.skips(pair[0]) {
+		return err
 	}
 	found, err := i.storeFork(pair[0], pair[1])
 	if !found {

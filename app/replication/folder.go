@@ -3,6 +3,7 @@ package replication
 import (
 	"bufio"
 	"bytes"
+	"cmp"
 	"context"
 	"errors"
 	"io"
@@ -13,7 +14,6 @@ import (
 	"settle.example/settle/marketplace/computer"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite"
-	"settle.example/settle/sync/identity"
 	"settle.example/settle/sync/oplog"
 )
 
@@ -53,10 +53,42 @@ func (s *Service) visitFolder(ctx context.Context) {
 // transfer implements folder.Transfer with bundles.
 type transfer struct{ store *sqlite.Store }
 
-func (t transfer) Keys(ctx context.Context) ([]identity.Key, error) { return keysOf(ctx, t.store, nil) }
+func (t transfer) Open(ctx context.Context, file []byte) ([]byte, error) {
+	keys, err := keysOf(ctx, t.store, nil)
+	if err != nil {
+		return nil, errors.Join(folder.ErrStore, err)
+	}
+	r, err := decryptBundle(bytes.NewReader(file), keys)
+	if err != nil {
+		return nil, err
+	}
+	return io.ReadAll(r)
+}
 
-func (t transfer) Recipients(ctx context.Context) ([]identity.Recipient, error) {
-	return readersOf(ctx, t.store, Exporting{})
+func (t transfer) Recipients(ctx context.Context) (sqlite.Recipients, error) {
+	to, err := readersOf(ctx, t.store)
+	return to, cmp.Or(err, checkCount(to))
+}
+
+func (transfer) Seal(plain []byte, to sqlite.Recipients, envelopes []folder.Envelope) ([]byte, error) {
+	var file bytes.Buffer
+	w, err := encryptParts(&file, to, envelopes)
+	if err != nil {
+		return nil, err
+	}
+	_, err = w.Write(plain)
+	err = errors.Join(err, w.Close())
+	return file.Bytes(), err
+}
+
+func (t transfer) Answer(ctx context.Context, to oplog.DeviceID, made time.Time) (sqlite.Answer, []byte, error) {
+	e, err := envelopeFor(ctx, t.store, oplog.Place{Device: to}, nil, Exporting{})
+	if err != nil {
+		return sqlite.Answer{}, nil, err
+	}
+	e.contents.Made = made
+	plain, err := e.unfinished()
+	return *e.answer, plain, err
 }
 
 func (t transfer) Header(ctx context.Context) (folder.Header, error) {
@@ -68,11 +100,13 @@ func (t transfer) Header(ctx context.Context) (folder.Header, error) {
 	return folder.Header(e.contents), err
 }
 
-func (t transfer) Write(ctx context.Context, w io.Writer, h folder.Header, entries []oplog.Range, photos []core.BlobID) error {
+func (t transfer) Write(ctx context.Context, w io.Writer, h folder.Header, entries []oplog.Range, photos []core.BlobID, withList bool) error {
 	e := exporter{ctx: ctx, store: t.store, w: bufio.NewWriter(w), contents: Contents(h), ranges: entries, photos: photos}
-	e.contents.Entries, e.contents.Photos = 0, len(photos)
-	for _, r := range entries {
-		e.contents.Entries += r.To - r.From + 1
+	e.contents.Entries, e.contents.Photos = entriesIn(entries), len(photos)
+	if withList {
+		if err := e.addList(true); err != nil {
+			return err
+		}
 	}
 	return errors.Join(e.body(), e.w.Flush())
 }
@@ -86,22 +120,17 @@ func (transfer) ReadHeader(file []byte) (folder.Header, error) {
 }
 
 func (t transfer) Import(ctx context.Context, file []byte, from func(oplog.DeviceID) bool) error {
-	open := func(use func(*bufio.Reader, Contents) error) error {
-		r := bufio.NewReader(bytes.NewReader(file))
-		c, err := readContents(r)
-		if err != nil {
-			return err
-		}
-		return use(r, c)
-	}
-	i := importer{ctx: ctx, store: t.store, only: from, inFolder: true}
-	err := i.take(open, true)
-	if errors.Is(err, errTorn) {
+	i := importer{ctx: ctx, store: t.store, only: from, noReceipt: true}
+	err := i.takeBytes(file)
+	switch {
+	case errors.Is(err, errTorn):
 		return folder.ErrDamaged
+	case err != nil || from != nil:
+		return err
 	}
-	return err
+	return i.noteList()
 }
 
-func (t transfer) Receipt(ctx context.Context, h folder.Header) error {
-	return recordHolder(ctx, t.store, (*Contents)(&h), computer.ByFolder)
+func (t transfer) Receipt(ctx context.Context, h folder.Header, hasList bool) error {
+	return recordHolder(ctx, t.store, (*Contents)(&h), hasList, computer.ByFolder)
 }

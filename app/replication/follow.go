@@ -61,7 +61,7 @@ func (s *Service) onChange(c core.Change) {
 
 // follow notifies the node of new entries, forks and membership changes from any process.
 func (s *Service) follow(ctx context.Context, known *cursor, self oplog.DeviceID) {
-	joined := s.admission.Standing(self) == replica.Member
+	joined := s.admission.Standing(self) != replica.Unknown
 	moved := time.NewTicker(publishEvery)
 	defer moved.Stop()
 	s.publish(ctx)
@@ -82,7 +82,7 @@ func (s *Service) follow(ctx context.Context, known *cursor, self oplog.DeviceID
 			if changed, err := s.admission.refresh(ctx); err == nil && changed {
 				s.node.MembersChanged()
 			}
-			if !joined && s.admission.Standing(self) == replica.Member {
+			if now := s.admission.Standing(self); !joined && (now == replica.Member || now == replica.Partial) {
 				joined = FinishJoining(ctx, s.store) == nil
 			}
 			s.reserve(ctx)

@@ -53,6 +53,16 @@ func (s *Status) mergeHolders(said []Holder, member func(oplog.DeviceID) bool) {
 	}
 }
 
+// hasOtherFull reports whether the system has a full computer besides this one.
+func hasOtherFull(standings map[oplog.DeviceID]sqlite.Admission, self oplog.DeviceID) bool {
+	for id, is := range standings {
+		if is == sqlite.AdmissionMember && id != self {
+			return true
+		}
+	}
+	return false
+}
+
 // bundledSetting stores the confirmations that came in bundles.
 const bundledSetting = "replication.bundled"
 
@@ -73,25 +83,31 @@ func bundleHolders(ctx context.Context, store *sqlite.Store, self oplog.DeviceID
 }
 
 // recordHolder records a bundle's heads as a receipt, and that of the local log as a confirmation, if the hashes match.
-func recordHolder(ctx context.Context, store *sqlite.Store, c *Contents, route computer.Route) error {
+// With a list, the receipt is how far its writer has all that is hers.
+func recordHolder(ctx context.Context, store *sqlite.Store, c *Contents, hasList bool, route computer.Route) error {
 	if len(c.Held) == 0 {
 		return nil
 	}
-	if err := store.NoteAhead(ctx, c.From, c.Held); err != nil {
+	err := store.NoteAhead(ctx, c.From, c.Held)
+	if hasList && err == nil {
+		c = new(*c)
+		c.Held, err = receiptFrom(ctx, store, c.From)
+	}
+	if err != nil {
 		return err
 	}
 	if err := store.NoteReceipts(ctx, route, c.Made, map[oplog.DeviceID][]oplog.Held{c.From: c.Held}); err != nil {
 		return err
 	}
 	self := oplog.DeviceID(store.Device())
-	at, shown := slices.BinarySearchFunc(c.Held, self, func(h oplog.Held, id oplog.DeviceID) int { return h.Device.Compare(id) })
-	if !shown || c.From == self {
-		return nil
+	standings, err := store.Standings(ctx)
+	held := c.head(self)
+	if err != nil || held.Seq == 0 || c.From == self || standings[c.From] == sqlite.AdmissionPartial && hasOtherFull(standings, self) {
+		return err
 	}
 	if err := recordPhotos(ctx, store, c); err != nil {
 		return err
 	}
-	held := c.Held[at]
 	if here, err := store.HashAt(ctx, oplog.Place{Device: self, Seq: held.Seq}); err != nil || here != held.Hash {
 		return err
 	}

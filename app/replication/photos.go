@@ -10,8 +10,11 @@ import (
 	"settle.example/settle/sync/replica"
 )
 
-// unshared returns the local photos without a holder that counts.
-func unshared(ctx context.Context, store *sqlite.Store, counts func(oplog.DeviceID) bool) ([]sqlite.OwnPhoto, error) {
+// unshared returns the local photos without a holder that counts. Hosts only take their own, so none waits for them.
+func unshared(ctx context.Context, store *sqlite.Store, members *admission, counts func(oplog.DeviceID) bool) ([]sqlite.OwnPhoto, error) {
+	if members.areAllPartial() {
+		return nil, nil
+	}
 	local, err := store.OwnPhotos(ctx)
 	return slices.DeleteFunc(local, func(p sqlite.OwnPhoto) bool { return counts(p.Holder) }), err
 }
@@ -34,7 +37,7 @@ func (s *Service) pollPhotos(ctx context.Context, now *Status, counts func(oplog
 		return nil, err
 	}
 	s.saveConfirmed(ctx, nodes)
-	alone, err := unshared(ctx, s.store, counts)
+	alone, err := unshared(ctx, s.store, s.admission, counts)
 	if err != nil {
 		return nil, err
 	}

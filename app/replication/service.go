@@ -78,12 +78,13 @@ type Service struct {
 
 	otherNodes atomic.Pointer[map[oplog.DeviceID]bool] // that always have a place
 
-	self      core.DeviceID
-	now       func() time.Time
-	clockSet  atomic.Bool
-	caughtUp  atomic.Bool
-	portTaken bool
-	alwaysOn  bool
+	self       core.DeviceID
+	now        func() time.Time
+	clockSet   atomic.Bool
+	caughtUp   atomic.Bool
+	wasPartial atomic.Bool // since it started
+	portTaken  bool
+	alwaysOn   bool
 }
 
 // Start connects the store to the others. It fails with ErrElsewhere where another process does so already.
@@ -159,7 +160,9 @@ func (s *Service) connect(ctx context.Context, o Options, system oplog.Hash, sel
 	config.System, config.Key, config.Log, config.Admission, config.Proof = system, self, LogOf(s.store), s.admission, proof
 	config.Listen, config.Advertise, config.Pool, config.Peers = o.Listen, o.Advertise, o.Pool, o.Peers
 	config.AlwaysOn, config.Discover, config.Logger, config.Book = o.AlwaysOn, o.Discover, o.Logger, addressBook{s.store}
+	config.Visits, config.Visited = serviceVisits{visits{s.store}, s}, s.visited
 	config.Twin, config.Notice, config.Removed, config.Clock = s.twin, s.notice, s.removed, s.now
+	s.wasPartial.Store(s.admission.Standing(self.ID()) == replica.Partial)
 	if o.MaxLinks > 0 || o.AlwaysOn {
 		config.SetMaxLinks(cmp.Or(o.MaxLinks, defaultMaxLinks))
 	}
@@ -205,8 +208,12 @@ func (s *Service) connect(ctx context.Context, o Options, system oplog.Hash, sel
 	return nil
 }
 
-// Outdated reports whether the service must be restarted: the device has a new key, or its clock was set.
-func (s *Service) Outdated() bool { return s.store.Device() != s.self || s.clockSet.Load() }
+// Outdated reports whether the service must be restarted: the device has a new key, its clock was set, or it has
+// gained a full role and must catch up afresh.
+func (s *Service) Outdated() bool {
+	isPromoted := s.wasPartial.Load() && s.admission.Standing(oplog.DeviceID(s.self)) == replica.Member
+	return s.store.Device() != s.self || s.clockSet.Load() || isPromoted
+}
 
 // Want asks the others for a photo that is not here.
 func (s *Service) Want(id core.BlobID) { s.node.Want(replica.BlobID(id)) }

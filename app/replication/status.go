@@ -233,7 +233,7 @@ func (s *Service) poll(ctx context.Context) {
 		if l := p.Link; l != nil && l.Standing == replica.Member {
 			peer.Linked, peer.InStep, peer.Lacks, peer.Owes = true, l.InStep && !l.Fetching, l.Lacks, l.Owes
 			peer.In, peer.Out, peer.InSpeed, peer.OutSpeed = l.In, l.Out, l.InSpeed, l.OutSpeed
-			if peer.InStep {
+			if peer.InStep && s.admission.Standing(p.Device) != replica.Partial {
 				s.caughtUp.Store(true)
 			}
 			confirmed = append(confirmed, Holder{p.Device, l.Own})
@@ -249,7 +249,7 @@ func (s *Service) poll(ctx context.Context) {
 	if err != nil {
 		return
 	}
-	counts := func(id oplog.DeviceID) bool { return s.admission.Standing(id) == replica.Member && !gone[id] }
+	counts := func(id oplog.DeviceID) bool { return s.admission.counts(id) && !gone[id] }
 	photos, err := s.pollPhotos(ctx, &now, counts)
 	if err != nil {
 		return
@@ -334,20 +334,20 @@ func CurrentStatus(ctx context.Context, store *sqlite.Store) (Status, error) {
 	if err != nil {
 		return s, err
 	}
-	standings, err := store.Standings(ctx)
-	if err != nil {
+	members := newAdmission(store)
+	if _, err := members.refresh(ctx); err != nil {
 		return s, err
 	}
 	gone, err := replaced(ctx, store, s.Peers)
 	if err != nil {
 		return s, err
 	}
-	counts := func(id oplog.DeviceID) bool { return standings[id] == sqlite.AdmissionMember && !gone[id] }
+	counts := func(id oplog.DeviceID) bool { return members.counts(id) && !gone[id] }
 	if err := s.dropForeign(ctx, store); err != nil {
 		return s, err
 	}
 	s.mergeHolders(brought, counts)
-	photos, err := unshared(ctx, store, counts)
+	photos, err := unshared(ctx, store, members, counts)
 	if err != nil {
 		return s, err
 	}
@@ -363,7 +363,7 @@ func CurrentStatus(ctx context.Context, store *sqlite.Store) (Status, error) {
 		return s, err
 	}
 	switch {
-	case me.Removed && standings[s.Device] != sqlite.AdmissionUnknown: // it may have been told before a restart
+	case me.Removed && members.Standing(s.Device) != replica.Unknown: // it may have been told before a restart
 		s.Trouble, s.TroubleAt = TroubleRevoked, ""
 	case s.copied(due, time.Time{}, time.Time{}):
 		s.Trouble, s.TroubleAt = TroubleCopied, ""

@@ -11,6 +11,7 @@ type Landmarks struct {
 	RecentRemoval bool                   // the last of those is under 60 days old
 	Managers      map[core.DeviceID]bool // the computers whose logs decide who is a member
 	RemovedAt     map[core.DeviceID]core.Instant
+	Demoted       []core.ID    // members who have lost their last full role; that counts as a removal
 	RemovedItself bool         // this computer did, so it must still pass that on
 	LastSaved     core.Instant // the time of this computer's last entry; zero in a practice system, whose time may be set
 	Erased        int          // entries whose details have been erased

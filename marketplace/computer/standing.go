@@ -15,17 +15,18 @@ const (
 
 // Computer is another member's current computer, or another of the user's.
 type Computer struct {
-	Device   core.DeviceID
-	Person   core.ID
-	AlwaysOn bool
-	Route    Route        // empty if it has never shared directly with this one
-	Heard    core.Instant // zero if never, or if the user may not know
-	Linked   core.Instant // the same, over the network
-	Saved    core.Instant // its newest entry here; only known if it has a Route
-	Holds    uint64       // how much of this computer's log it is known to hold
-	HasAll   bool         // that covers [Standing.Latest]
-	Ahead    bool         // its last file showed changes that this computer still lacks
-	CutOff   core.Instant // when it was found to have an earlier version; zero if it has not, or has been upgraded
+	Device    core.DeviceID
+	Person    core.ID
+	AlwaysOn  bool
+	IsPartial bool         // it only holds its owner's records, and passes nothing on
+	Route     Route        // empty if it has never shared directly with this one
+	Heard     core.Instant // zero if never, or if the user may not know
+	Linked    core.Instant // the same, over the network
+	Saved     core.Instant // its newest entry here; only known if it has a Route
+	Holds     uint64       // how much of this computer's log it is known to hold
+	HasAll    bool         // that covers [Standing.Latest]
+	Ahead     bool         // its last file showed changes that this computer still lacks
+	CutOff    core.Instant // when it was found to have an earlier version; zero if it has not, or has been upgraded
 }
 
 // IsCutOff reports whether the computer gets no changes until it is upgraded.
@@ -58,15 +59,19 @@ const networkLasts = 7 * day
 // Summarise works out the rest from Others, Latest, Since and the settings.
 func (s *Standing) Summarise() {
 	byFile := false
+	hasFull := slices.ContainsFunc(s.Others, func(c Computer) bool { return !c.IsPartial })
 	for i := range s.Others {
 		c := &s.Others[i]
-		c.HasAll = c.Holds >= s.Latest
-		s.News, s.Shared, s.linked = max(s.News, c.Heard), max(s.Shared, c.Holds), max(s.linked, c.Linked)
-		if !c.Linked.IsZero() {
-			s.Relayed = max(s.Relayed, c.Holds)
-		}
+		c.HasAll, s.linked = c.Holds >= s.Latest, max(s.linked, c.Linked)
 		byFile = byFile || c.Route == ByHand || c.Route == ByFolder
 		s.hasNode = s.hasNode || c.AlwaysOn
+		if c.IsPartial && hasFull { // it neither brings a colleague's changes nor keeps this computer's
+			continue
+		}
+		s.News, s.Shared = max(s.News, c.Heard), max(s.Shared, c.Holds)
+		if !c.Linked.IsZero() && !c.IsPartial {
+			s.Relayed = max(s.Relayed, c.Holds)
+		}
 	}
 	for i, c := range s.Others {
 		if s.hasNode && c.Route.UsesFiles() && min(c.Saved, s.linked) > c.Heard+networkLasts {

@@ -65,6 +65,9 @@ func (s *Store) do(ctx context.Context, c command.Command, last func(*tx, comman
 		if err := w.close(ctx); err != nil {
 			return err
 		}
+		if err := w.noteActed(ctx); err != nil {
+			return err
+		}
 		return last(t, r)
 	})
 	if err != nil {

@@ -239,7 +239,9 @@ func (v *verification) logs(ctx context.Context) error {
 		if err != nil {
 			return err
 		}
-		err = v.log(ctx, ids[i], logs[i], m.system)
+		if err = v.log(ctx, ids[i], logs[i], m); err == nil && m.partial {
+			err = v.loose(ctx, ids[i], logs[i], m.system)
+		}
 	}
 	if astray := v.total/2 - v.report.Entries; err == nil && astray > 0 {
 		v.problem(true, "%s not linked to any computer in this system. %s", count(astray, "change is", "changes are"), adviceRestore)
@@ -248,8 +250,12 @@ func (v *verification) logs(ctx context.Context) error {
 }
 
 // log checks one hash chain, its signed heads and its private parts.
-func (v *verification) log(ctx context.Context, id core.DeviceID, l deviceLog, system oplog.Hash) error {
+func (v *verification) log(ctx context.Context, id core.DeviceID, l deviceLog, m meta) error {
 	v.report.Devices++
+	system, last := m.system, uint64(maxSeq)
+	if m.partial {
+		last = l.tip.Seq
+	}
 	at := oplog.Position{Device: oplog.DeviceID(id), Seq: 1, Prev: system}
 	tip := oplog.Tip{}
 	broken := uint64(0)
@@ -262,7 +268,7 @@ func (v *verification) log(ctx context.Context, id core.DeviceID, l deviceLog, s
 	var body []byte
 	columns := []any{&row, &hash, &body} // see readRun
 	err = v.q.each(ctx, `SELECT id, hash, body FROM entry WHERE id BETWEEN ? AND ? ORDER BY id`,
-		[]any{rowID(l.number, 0), rowID(l.number, maxSeq)}, func(scan scanner) error {
+		[]any{rowID(l.number, 0), rowID(l.number, last)}, func(scan scanner) error {
 			if err := scan(columns...); err != nil {
 				return err
 			}
@@ -310,6 +316,24 @@ func (v *verification) log(ctx context.Context, id core.DeviceID, l deviceLog, s
 		v.problem(true, "The saved changes from %s are incomplete or damaged. %s", v.whose(id), adviceRestore)
 	}
 	return nil
+}
+
+// loose checks the entries that a partial computer holds beyond a log's head.
+func (v *verification) loose(ctx context.Context, id core.DeviceID, l deviceLog, system oplog.Hash) error {
+	rows, err := collect(ctx, v.q, `SELECT id, hash, body FROM entry WHERE id > ? AND id <= ?`,
+		[]any{rowID(l.number, l.tip.Seq), rowID(l.number, maxSeq)}, func(r *storedRow) []any { return []any{&r.id, &r.hash, &r.body} })
+	for i := 0; i < len(rows) && err == nil; i++ {
+		v.report.Entries++
+		v.step()
+		at := oplog.Place{Device: oplog.DeviceID(id), Seq: seqOfRow(rows[i].id)}
+		e, damaged := oplog.DecodeBody(oplog.Position{Device: at.Device, Seq: at.Seq}, rows[i].body)
+		if hash := looseHash(system, at, rows[i].body); damaged != nil || !bytes.Equal(hash[:], rows[i].hash) {
+			v.problem(true, "Change number %d from %s has been damaged or altered. %s", at.Seq, v.whose(id), adviceRestore)
+			continue
+		}
+		err = errors.Join(v.parts.add(ctx, v.q, rows[i].id, e.PrivateHash), v.parts.flush(ctx, v.q))
+	}
+	return err
 }
 
 // proven reports whether the log ends at a proven fork point.

@@ -3,7 +3,9 @@ package sqlite
 import (
 	"bytes"
 	"context"
+	"errors"
 	"runtime"
+	"slices"
 	"sync"
 	"sync/atomic"
 
@@ -19,6 +21,10 @@ func (s *Store) Rebuild(ctx context.Context) error {
 			return err
 		}
 		if err := t.foldSystem(ctx, true); err != nil {
+			return err
+		}
+		ofSystem, err := entriesWhere(ctx, t, "aggregate IN (SELECT id FROM aggregate WHERE kind = {aggregate: system} AND born)")
+		if err = errors.Join(err, t.mentionAll(ofSystem)); err != nil {
 			return err
 		}
 		strays, err := t.foldAll(ctx)
@@ -70,6 +76,9 @@ func (t *tx) foldAll(ctx context.Context) (strays []storedEntry, err error) {
 		return t.s.readers.look(ctx, func(q querier) error { return readAggregates(ctx, q, to) })
 	}, func(r *refolded) error {
 		strays = append(strays, r.strays...)
+		if err := t.mentionAll(slices.Concat(r.entries, r.strays)); err != nil {
+			return err
+		}
 		return t.putRefolded(ctx, r)
 	})
 	return strays, err

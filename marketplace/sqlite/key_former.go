@@ -67,9 +67,17 @@ func ownKeys(ctx context.Context, q querier, sys *core.System, self *identity.De
 	return keys, err
 }
 
-// CaughtUp tells the store that it holds all that another computer does. It then takes over the calendars and offers that
-// this folder managed before its data file was replaced. Any earlier, it could miss nights that are booked or blocked.
+// CaughtUp tells the store that it holds all that a full computer does.
 func (s *Store) CaughtUp(ctx context.Context) error {
+	if err := s.becomeFull(ctx); err != nil {
+		return err
+	}
+	return s.takeBackCalendars(ctx)
+}
+
+// takeBackCalendars takes over the calendars and offers that this folder managed before its data file was replaced. Before
+// it has caught up, it could miss nights that are booked or blocked.
+func (s *Store) takeBackCalendars(ctx context.Context) error {
 	var stranded []core.DeviceID
 	err := s.askEvenIfRemoved(ctx, func(a *asking) (err error) {
 		stranded, err = a.lostKeepers(ctx)

@@ -58,6 +58,15 @@ func (t *tx) awaitsAdmission() bool {
 }
 
 func (t *tx) appendRuns(ctx context.Context, runs []*oplog.Run) (Appended, error) {
+	done, err := t.storeRuns(ctx, runs)
+	if err == nil {
+		err = t.finishAppend(ctx, &done)
+	}
+	return done, err
+}
+
+// storeRuns must be followed by finishAppend.
+func (t *tx) storeRuns(ctx context.Context, runs []*oplog.Run) (Appended, error) {
 	var done Appended
 	t.grown = map[oplog.DeviceID]oplog.Held{}
 	batch := joinRuns(runs)
@@ -85,23 +94,33 @@ func (t *tx) appendRuns(ctx context.Context, runs []*oplog.Run) (Appended, error
 			return done, err
 		}
 	}
+	return done, nil
+}
+
+// finishAppend folds the new entries and performs the duties that follow.
+func (t *tx) finishAppend(ctx context.Context, done *Appended) error {
 	done.Owed = t.owedParts
 	if err := t.flushRows(); err != nil {
-		return done, err
+		return err
 	}
 	if err := t.advanceTime(ctx); err != nil {
-		return done, err
+		return err
 	}
 	if err := t.fold(ctx); err != nil {
-		return done, err
+		return err
+	}
+	if t.emptied {
+		if err := t.dropEmpty(ctx); err != nil {
+			return err
+		}
 	}
 	if err := t.closeWithDuties(ctx); err != nil {
-		return done, err
+		return err
 	}
 	for _, id := range slices.SortedFunc(maps.Keys(t.grown), oplog.DeviceID.Compare) {
 		done.Held = append(done.Held, t.grown[id])
 	}
-	return done, nil
+	return nil
 }
 
 // add counts a run's entries or records its fault. It returns any other error.
@@ -157,6 +176,9 @@ func (t *tx) appendRun(ctx context.Context, run *oplog.Run, ahead *verifiedRun) 
 		return oplog.Verified{}, &oplog.ChainError{Device: run.Device, Seq: v.Tip.Seq, Err: oplog.ErrTooLarge}
 	}
 	if log, err = t.log(ctx, id); err != nil { // gives a new device its number
+		return oplog.Verified{}, err
+	}
+	if err := t.replaceLoose(ctx, log.number, v.Links); err != nil {
 		return oplog.Verified{}, err
 	}
 	if err := t.prefetch(ctx, ahead.decoded[:len(v.Links)]); err != nil {

@@ -124,22 +124,28 @@ func (t *tx) truncateLog(ctx context.Context, log deviceLog, cut oplog.Cut) erro
 	if err := t.keepTaken(ctx, log.number, cut); err != nil {
 		return err
 	}
-	touched, err := collectColumn[int64](ctx, t, `SELECT DISTINCT aggregate FROM entry WHERE id BETWEEN ? AND ?`, []any{from, to})
-	if err != nil {
-		return err
-	}
-	for _, statement := range []string{
-		`DELETE FROM text WHERE entry BETWEEN ? AND ?`, `DELETE FROM part WHERE entry BETWEEN ? AND ?`, `DELETE FROM entry WHERE id BETWEEN ? AND ?`,
-	} {
-		if err := t.exec(ctx, statement, from, to); err != nil {
-			return err
-		}
-	}
 	if err := t.exec(ctx, `DELETE FROM head WHERE device = ? AND seq > ?`, log.number, cut.At); err != nil {
 		return err
 	}
 	if err := t.endAtCut(ctx, log.number, cut); err != nil {
 		return err
+	}
+	return t.removeEntries(ctx, from, to)
+}
+
+// removeEntries deletes a range of rows and marks their aggregates as pending.
+func (t *tx) removeEntries(ctx context.Context, from, to int64) error {
+	if err := t.unpack(ctx, from, to); err != nil {
+		return err
+	}
+	touched, err := collectColumn[int64](ctx, t, `SELECT DISTINCT aggregate FROM entry WHERE id BETWEEN ? AND ?`, []any{from, to})
+	if err != nil {
+		return err
+	}
+	for _, rows := range []string{"text WHERE entry", "part WHERE entry", "mention WHERE entry", "entry WHERE id"} {
+		if err := t.exec(ctx, "DELETE FROM "+rows+" BETWEEN ? AND ?", from, to); err != nil {
+			return err
+		}
 	}
 	t.truncate = true // remove the private parts from the WAL too
 	for _, id := range touched {

@@ -158,37 +158,55 @@ func queueRuns(ctx context.Context, q querier, ranges []oplog.Range) (runQueue, 
 	return queue, nil
 }
 
-// Recipients returns the sorted public keys of all active devices, for encrypting a file to everyone.
-func (s *Store) Recipients(ctx context.Context) ([]identity.Recipient, error) {
-	var all []identity.Recipient
-	err := s.readers.look(ctx, func(q querier) error {
-		sys, err := s.systemAt(ctx, q)
-		if err != nil {
-			return err
-		}
-		for id, d := range sys.Devices {
-			if _, ok := sys.ActorOf(id); ok {
-				all = append(all, identity.Recipient(d.Recipient))
-			}
-		}
-		return nil
-	})
-	slices.SortFunc(all, func(a, b identity.Recipient) int { return slices.Compare(a[:], b[:]) })
-	all = slices.Compact(all)
-	if self := s.device(); self != nil {
-		all = usable(self.Key(), all)
-	}
-	return all, err
+// Recipients are the public keys of the members' computers, for encrypting a file.
+type Recipients struct {
+	Full    []identity.Recipient // sorted
+	Partial map[oplog.DeviceID]identity.Recipient
 }
 
-// HashAt returns an entry's hash, or zero if it is not stored.
+// Recipients leaves out any key that nothing can be encrypted to.
+func (s *Store) Recipients(ctx context.Context) (Recipients, error) {
+	sys, err := get(ctx, s.readers.look, func(q querier) (*core.System, error) { return s.systemAt(ctx, q) })
+	if err != nil {
+		return Recipients{}, err
+	}
+	var keys []identity.Recipient
+	for id, d := range sys.Devices {
+		if admissionOf(sys, id).IsMember() {
+			keys = append(keys, d.Recipient)
+		}
+	}
+	if self := s.device(); self != nil {
+		keys = usable(self.Key(), keys)
+	}
+	isUsable := map[identity.Recipient]bool{}
+	for _, key := range keys {
+		isUsable[key] = true
+	}
+	to := Recipients{Partial: map[oplog.DeviceID]identity.Recipient{}}
+	for id, d := range sys.Devices {
+		switch admission := admissionOf(sys, id); {
+		case !isUsable[d.Recipient]:
+		case admission == AdmissionMember:
+			to.Full = append(to.Full, d.Recipient)
+		case admission == AdmissionPartial:
+			to.Partial[oplog.DeviceID(id)] = d.Recipient
+		}
+	}
+	slices.SortFunc(to.Full, func(a, b identity.Recipient) int { return slices.Compare(a[:], b[:]) })
+	to.Full = slices.Compact(to.Full)
+	return to, nil
+}
+
+// HashAt returns an entry's hash, or zero if its log is not stored that far.
 func (s *Store) HashAt(ctx context.Context, at oplog.Place) (hash oplog.Hash, err error) {
 	err = s.readers.look(ctx, func(q querier) error {
 		row, err := entryRow(ctx, q, core.Ref{Device: core.DeviceID(at.Device), Seq: at.Seq})
 		if err != nil || row == 0 {
 			return err
 		}
-		_, err = one(ctx, q, `SELECT hash FROM entry WHERE id = ?`, []any{row}, &hash)
+		_, err = one(ctx, q, `SELECT e.hash FROM entry e CROSS JOIN device d ON d.id = e.id >> 40 WHERE e.id = ? AND d.seq >= ?`,
+			[]any{row, at.Seq}, &hash)
 		return err
 	})
 	return hash, err

@@ -129,8 +129,8 @@ func TestAdmission(t *testing.T) {
 	if got := ask(s, lead.Device()); got != sqlite.AdmissionMember {
 		t.Errorf("once it is here the lead is %v", got)
 	}
-	if to, err := s.Recipients(ctx); err != nil || len(to) != 2 {
-		t.Errorf("%d recipients (%v)", len(to), err)
+	if to, err := s.Recipients(ctx); err != nil || len(to.Full)+len(to.Partial) != 2 {
+		t.Errorf("%d recipients (%v)", len(to.Full)+len(to.Partial), err)
 	}
 	var system core.ID
 	storetest.Do(t, s, looking(func(v command.View) error { system = v.System().ID; return nil }))
@@ -138,8 +138,8 @@ func TestAdmission(t *testing.T) {
 	if got := ask(s, lead.Device()); got != sqlite.AdmissionRevoked {
 		t.Errorf("revoked the lead is %v", got)
 	}
-	if to, err := s.Recipients(ctx); err != nil || len(to) != 1 {
-		t.Errorf("%d recipients once one is revoked (%v)", len(to), err)
+	if to, err := s.Recipients(ctx); err != nil || len(to.Full)+len(to.Partial) != 1 {
+		t.Errorf("%d recipients once one is revoked (%v)", len(to.Full)+len(to.Partial), err)
 	}
 }
 

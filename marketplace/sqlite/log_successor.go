@@ -235,7 +235,7 @@ func (s *Store) switchIdentity(ctx context.Context, next *identity.Device, p *pr
 				return err
 			}
 		}
-		w.actor, _ = t.sys.ActorOf(t.meta.self)
+		w.actor, _ = t.meta.user(t.sys, t.meta.self)
 		w.sealer.actor = w.actor
 		if p.invitation == nil {
 			if err := w.succeed(ctx, was, p); err != nil {

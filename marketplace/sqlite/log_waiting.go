@@ -11,13 +11,17 @@ import (
 // whether ref is future-dated: the entry that names ref has a later clock and is being folded. No log reaches an entry
 // past maxSeq. A partial computer never holds other people's logs, so it relies on its source to have waited for them.
 func (t *tx) complete(ctx context.Context, ref core.Ref) (bool, error) {
-	switch {
-	case ref.Seq > maxSeq:
-		return false, nil
-	case ref.Device == t.meta.self, t.meta.partial && !t.isOwn(ref.Device):
+	if ref.Seq <= maxSeq && (ref.Device == t.meta.self || t.meta.partial && !t.isOwn(ref.Device)) {
 		return true, nil
 	}
-	return one(ctx, t, `SELECT 1 FROM device LEFT JOIN fork ON fork.device = device.id WHERE device.key = ? AND (device.seq >= ? OR device.seq >= fork.at)`,
+	return logReaches(ctx, t, ref)
+}
+
+func logReaches(ctx context.Context, q querier, ref core.Ref) (bool, error) {
+	if ref.Seq == 0 || ref.Seq > maxSeq {
+		return ref.Seq == 0, nil
+	}
+	return one(ctx, q, `SELECT 1 FROM device LEFT JOIN fork ON fork.device = device.id WHERE device.key = ? AND (device.seq >= ? OR device.seq >= fork.at)`,
 		[]any{ref.Device, ref.Seq}, nil)
 }
 
@@ -51,13 +55,21 @@ func (t *tx) recordAwaited(ctx context.Context, id core.ID, f *folded) error {
 
 // awaited returns the entries that this device must hold before it starts as the aggregate's keeper.
 func (f *folded) awaited(self core.DeviceID) []core.Ref {
-	switch {
-	case f.room != nil && f.room.Keeper == self && !f.room.Kept.Begun:
-		return f.room.Kept.After
-	case f.offer != nil && f.offer.Keeper == self && !f.offer.Kept.Begun:
-		return f.offer.Kept.After
+	if epoch := f.epoch(); epoch.Keeper == self && !epoch.Begun {
+		return epoch.After
 	}
 	return nil
+}
+
+// epoch is zero unless the aggregate is a room or an offer.
+func (f *folded) epoch() core.Epoch {
+	switch {
+	case f.room != nil:
+		return f.room.Kept
+	case f.offer != nil:
+		return f.offer.Kept
+	}
+	return core.Epoch{}
 }
 
 // logsMoved notes that another device's log grew or ended at a fork, which may unblock an aggregate.

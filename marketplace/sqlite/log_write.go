@@ -37,7 +37,7 @@ type sealedDraft struct {
 // openLog returns a writer at the end of the local log.
 func (t *tx) openLog(ctx context.Context, self *identity.Device) (*logWriter, error) {
 	id := core.DeviceID(self.ID())
-	actor, ok := t.sys.ActorOf(id)
+	actor, ok := t.meta.user(t.sys, id)
 	if !ok {
 		actor = core.Actor{Device: id}
 	}
@@ -212,6 +212,9 @@ func (t *tx) add(ctx context.Context, device int64, l *oplog.Link, d decoded) er
 		a.entries = append(a.entries, e)
 	}
 	t.touchWith(a, e)
+	if err := t.mention(&e); err != nil {
+		return err
+	}
 	return t.addPrivate(ctx, e.row, l, d.text)
 }
 

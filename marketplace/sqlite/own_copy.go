@@ -20,6 +20,15 @@ const settingPartial = "copy.partial"
 // IsPartial implements [command.Index].
 func (x storeIndex) IsPartial() bool { return x.a.partial }
 
+// user returns who is at this computer. Someone who has gained a full role cannot use it until all the records are here.
+func (m *meta) user(sys *core.System, self core.DeviceID) (core.Actor, bool) {
+	actor, isMember := sys.ActorOf(self)
+	if m.partial {
+		actor.Roles &^= core.FullRoles
+	}
+	return actor, isMember
+}
+
 // isOwn reports whether a computer belongs to this one's user.
 func (t *tx) isOwn(device core.DeviceID) bool {
 	d, self := t.sys.Devices[device], t.sys.Devices[t.meta.self]
@@ -167,3 +176,14 @@ func (a *asking) ownPlanCopy(ctx context.Context, agreement, guest core.ID) (*pl
 // copiedTurnHours selects the hours of a volunteer's turn on pairing p, on a partial computer.
 const copiedTurnHours = `(SELECT nullif(c.hours, 0) FROM setting s CROSS JOIN copied c CROSS JOIN entry e ON e.id = c.entry
 	WHERE s.key = '` + settingPartial + `' AND c.about = p.id AND c.kind = 'plan.copied' ORDER BY e.clock DESC LIMIT 1)`
+
+// settingActed is the last entry of the user's last command, on a partial computer. A file that she wrote for any other
+// reason, such as a duty, would show other hosts when she got news.
+const settingActed = "copy.acted"
+
+func (w *logWriter) noteActed(ctx context.Context) error {
+	if !w.acted || admissionOf(w.t.sys, w.actor.Device) != AdmissionPartial {
+		return nil
+	}
+	return w.t.writeNote(ctx, settingActed, oplog.Place{Device: oplog.DeviceID(w.actor.Device), Seq: w.log.tip.Seq})
+}

@@ -23,7 +23,7 @@ type signing struct {
 
 // noteOwn notes an entry that this computer has written.
 func (s *signing) noteOwn(e *storedEntry) {
-	if _, namesGuardian := e.entry.Fact.(*core.GuardianNamed); namesGuardian || e.aggregate == core.AggregateSystem {
+	if decidesKeys(e) {
 		s.from = cmp.Or(s.from, e.entry.Ref.Seq)
 	}
 }
@@ -53,39 +53,46 @@ type unsignedEntry struct {
 	row       int64
 	body      []byte
 	byMe      bool // this computer has signed it
-	byAnyone  bool
+	byAnyone  bool // that a partial computer would believe
 	isJoining bool // it is all of its log, and is in effect
 }
 
 // unsigned returns those in a range of rows, in order.
-func (w *logWriter) unsigned(ctx context.Context, from, to int64) ([]unsignedEntry, error) {
+func (w *logWriter) unsigned(ctx context.Context, from, to int64, vouchers []core.DeviceID) ([]unsignedEntry, error) {
 	return collect(ctx, w.t, `SELECT e.id, e.body, EXISTS (SELECT 1 FROM signed WHERE entry = e.id AND signer = ?4),
-			EXISTS (SELECT 1 FROM signed WHERE entry = e.id), d.seq = 1 AND e.outcome = {outcome: applied}
+			EXISTS (SELECT 1 FROM signed s CROSS JOIN device m ON m.id = s.signer
+				WHERE s.entry = e.id AND m.key IN (SELECT unhex(value) FROM json_each(?5))), d.seq = 1 AND e.outcome = {outcome: applied}
 		FROM (SELECT e.id FROM aggregate g CROSS JOIN entry e ON e.aggregate = g.id WHERE g.kind = {aggregate: system} AND e.id BETWEEN ?1 AND ?2
 			UNION ALL SELECT entry FROM statement WHERE kind = ?3 AND entry BETWEEN ?1 AND ?2) x
 			CROSS JOIN entry e ON e.id = x.id CROSS JOIN device d ON d.id = e.id >> 40
 		WHERE NOT EXISTS (SELECT 1 FROM signed WHERE entry = x.id AND signer = x.id >> 40) ORDER BY e.id`,
-		[]any{from, to, core.GuardianNamed{}.Kind(), w.log.number},
+		[]any{from, to, core.GuardianNamed{}.Kind(), w.log.number, list(vouchers)},
 		func(e *unsignedEntry) []any { return []any{&e.row, &e.body, &e.byMe, &e.byAnyone, &e.isJoining} })
 }
 
 // signingDuties comes last, because other duties make rings. A registrar or coordinator also signs what is left unsigned,
 // such as the entries of a computer that was lost before it was upgraded.
 func (w *logWriter) signingDuties(ctx context.Context) ([]sealedDraft, error) {
-	me, isMember := w.t.sys.ActorOf(w.actor.Device)
+	me, isMember := w.t.meta.user(w.t.sys, w.actor.Device)
 	due := w.t.signing
 	if !isMember || !w.at.IsZero() || due == (signing{}) {
 		return nil, nil
 	}
 	w.t.signing = signing{}
 	from, to := rowID(w.log.number, due.from), rowID(w.log.number, maxSeq)
+	var vouchers []core.DeviceID
 	switch {
 	case due.all && me.Manages():
 		from, to = 0, math.MaxInt64
+		for id := range w.t.sys.Devices {
+			if actor, ok := w.t.sys.ActorOf(id); ok && actor.Manages() {
+				vouchers = append(vouchers, id)
+			}
+		}
 	case due.all:
 		from = rowID(w.log.number, 1)
 	}
-	unsigned, err := w.unsigned(ctx, from, to)
+	unsigned, err := w.unsigned(ctx, from, to, vouchers)
 	if err != nil {
 		return nil, err
 	}

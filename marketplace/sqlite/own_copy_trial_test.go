@@ -312,7 +312,7 @@ func (w *week) checkHeld(c *colleague) {
 		if e.Ref.Device == c.store.Device() || g != nil && g.Pastoral() == c.id {
 			continue
 		}
-		w.saved["held as "+e.Class]++
+		w.saved["held from other logs"]++
 		for _, id := range strangers {
 			if bytes.Contains(e.Body, id[:]) && !w.mayName(c, e.Entry, id) {
 				w.breaks("own copy", "%s holds a "+e.Kind+" that names %s", c.name, w.nameOf(id))

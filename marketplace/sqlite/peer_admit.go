@@ -140,8 +140,11 @@ func (s *Store) Standings(ctx context.Context) (map[oplog.DeviceID]Admission, er
 }
 
 func admissionOf(sys *core.System, id core.DeviceID) Admission {
-	switch standing, _ := sys.StandingOf(core.Ref{Device: id, Seq: maxSeq}); standing {
+	switch standing, actor := sys.StandingOf(core.Ref{Device: id, Seq: maxSeq}); standing {
 	case core.StandingMember:
+		if !actor.Roles.Has(core.FullRoles) {
+			return AdmissionPartial
+		}
 		return AdmissionMember
 	case core.StandingRevoked:
 		return AdmissionRevoked
@@ -155,9 +158,13 @@ type Admission uint8
 // The admissions.
 const (
 	AdmissionUnknown Admission = iota // its membership is not in effect here (yet): it may send the proof of it
-	AdmissionMember
-	AdmissionRevoked // or its proof is void
+	AdmissionMember                   // whose owner has a full role, so it shares whole logs
+	AdmissionRevoked                  // or its proof is void
+	AdmissionPartial                  // a member that only gets its owner's records
 )
+
+// IsMember reports whether the computer is a member of either kind.
+func (a Admission) IsMember() bool { return a == AdmissionMember || a == AdmissionPartial }
 
 // Admission returns the device's status according to the stored entries. Subscribers get a Change of the system
 // aggregate when it changes.
@@ -172,4 +179,18 @@ func (s *Store) Admission(ctx context.Context, id oplog.DeviceID) (Admission, er
 		return nil
 	})
 	return admission, err
+}
+
+// AdmissionBy returns what the computer that uses an invitation will be.
+func (s *Store) AdmissionBy(ctx context.Context, invitation oplog.Place) (Admission, error) {
+	return get(ctx, s.askEvenIfRemoved, func(a *asking) (Admission, error) {
+		i, isKnown := a.sys.InvitationByRef(refOf(invitation))
+		switch {
+		case !isKnown || i.Withdrawn || a.sys.Persons[i.Person] == nil:
+			return AdmissionUnknown, nil
+		case a.sys.Persons[i.Person].Roles.Has(core.FullRoles):
+			return AdmissionMember, nil
+		}
+		return AdmissionPartial, nil
+	})
 }

@@ -19,6 +19,17 @@ func (s *Store) Landmarks(ctx context.Context) (marks computer.Landmarks, err er
 		if marks.News, err = a.lastNews(ctx); err != nil {
 			return err
 		}
+		if admissionOf(a.sys, a.self) == AdmissionPartial {
+			acted, err := readNote[oplog.Place](ctx, a, settingActed)
+			if err != nil {
+				return err
+			}
+			if core.DeviceID(acted.What.Device) == a.self {
+				marks.News[a.self] = min(marks.News[a.self], acted.What.Seq)
+			} else {
+				delete(marks.News, a.self)
+			}
+		}
 		var last core.Clock
 		const query = "SELECT (SELECT count(*) FROM erased), (SELECT clock FROM device WHERE key = ?)"
 		if _, err = one(ctx, a, query, []any{a.self}, &marks.Erased, &last); err != nil {
@@ -64,6 +75,11 @@ func (s *Store) RecentRemovals(ctx context.Context) (places []oplog.Place, remov
 		}
 		for id := range marks.RemovedAt {
 			known.devices[oplog.DeviceID(id)] = admissionOf(a.sys, id) == AdmissionRevoked
+		}
+		for id, d := range a.sys.Devices {
+			if slices.Contains(marks.Demoted, d.Person) {
+				known.devices[oplog.DeviceID(id)] = true
+			}
 		}
 		return nil
 	})
@@ -117,6 +133,10 @@ func (a *asking) markRemovals(ctx context.Context, marks *computer.Landmarks) er
 	marks.RemovedAt = map[core.DeviceID]core.Instant{}
 	var last core.Instant
 	for _, r := range a.sys.Removals() {
+		if p := a.sys.Persons[r.Person]; p != nil && !p.Roles.Has(core.FullRoles) && p.EverHeld(core.FullRoles) {
+			last = max(last, r.At) // her computers may no longer have whole logs
+			marks.Demoted = append(marks.Demoted, r.Person)
+		}
 		if r.Device.IsZero() {
 			continue
 		}

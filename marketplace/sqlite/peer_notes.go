@@ -54,6 +54,9 @@ const (
 func (s *Store) NoteCall(ctx context.Context, device core.DeviceID) error {
 	due := false
 	err := s.ask(ctx, func(a *asking) error {
+		if admissionOf(a.sys, a.self) == AdmissionPartial {
+			return nil
+		}
 		calls, err := a.callsFromRemoved(ctx)
 		for _, r := range a.sys.Removals() {
 			due = due || r.Device == device && calls[device] == nil && s.now().Sub(r.At.Time()) > calledAfter

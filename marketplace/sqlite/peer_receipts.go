@@ -213,7 +213,7 @@ func (a *asking) otherComputers(ctx context.Context, log int64) ([]computer.Comp
 			c = heard[d.Of]
 			c.Holds = 0
 		}
-		c.Device, c.Person, c.AlwaysOn = id, d.Person, nodes[id]
+		c.Device, c.Person, c.AlwaysOn, c.IsPartial = id, d.Person, nodes[id], admissionOf(a.sys, id) == AdmissionPartial
 		if seen := versions[id]; seen.outdated {
 			c.CutOff = seen.at
 		}

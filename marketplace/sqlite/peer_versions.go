@@ -32,7 +32,7 @@ type versionNews []core.Draft
 func (n versionNews) Decide(command.View) ([]core.Draft, error) { return n, nil }
 
 func (a *asking) versionNews(ctx context.Context, outdated bool, at time.Time, devices []oplog.DeviceID) (news versionNews, _ error) {
-	if _, member := a.sys.ActorOf(a.self); !member || a.removed {
+	if admissionOf(a.sys, a.self) != AdmissionMember || a.removed {
 		return nil, nil
 	}
 	seen, err := a.versionsSeen(ctx)

@@ -125,7 +125,7 @@ func (s *Store) askEvenIfRemoved(ctx context.Context, f func(a *asking) error) e
 			people: map[core.ID]string{}, orgs: map[string]string{}, templates: map[templateKey]arrivals.Template{},
 			openedRefs: map[core.Ref]map[core.Field]string{}, partial: m.partial,
 		}
-		a.me, _ = sys.ActorOf(m.self)
+		a.me, _ = m.user(sys, m.self)
 		if a.removed, err = isRemoved(ctx, q, sys, m.self); err != nil {
 			return err
 		}

@@ -595,3 +595,11 @@ CREATE TABLE signed (
     signer    INTEGER NOT NULL, -- a device's number
     PRIMARY KEY (entry, statement)
 ) STRICT, WITHOUT ROWID;
+
+-- Statements, letters and entries of the system, under the records that may bring them to a partial computer. It is
+-- empty on a partial computer. See own_copy_index.go.
+CREATE TABLE mention (
+    key   INTEGER NOT NULL,
+    entry INTEGER NOT NULL,
+    PRIMARY KEY (key, entry)
+) STRICT, WITHOUT ROWID;

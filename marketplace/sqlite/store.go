@@ -80,6 +80,7 @@ type Store struct {
 	imported    atomic.Pointer[keptStays]
 	lateStays   atomic.Pointer[lateStays]
 	removals    atomic.Pointer[knownRemovals]
+	owners      atomic.Pointer[owners]
 	rechecks    atomic.Pointer[sharedRechecks]
 	safety      atomic.Pointer[safetyCache]
 	mask        atomic.Pointer[ownMask]

@@ -55,6 +55,7 @@ type tx struct {
 	anyErased      *bool                  // whether anything was ever erased by request; nil while unknown
 	erased         bool                   // on request, rather than with age
 	truncate       bool                   // something was erased, so the WAL must be truncated
+	emptied        bool                   // an aggregate may have lost its last entry
 	membersChanged bool                   // the system was folded: grants may be due
 	joiners        []core.Actor           // devices that joined without that; only their grants may be due
 	plans          map[core.ID]bool       // arrivals whose gaps must be recomputed

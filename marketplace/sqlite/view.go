@@ -139,7 +139,11 @@ func (v *view) Next(n int) core.Ref {
 }
 
 func (v *view) Head(id core.DeviceID) (seq uint64) {
-	_, err := one(v.ctx, v.t, `SELECT seq FROM device WHERE key = ?`, []any{id}, &seq)
+	query := `SELECT seq FROM device WHERE key = ?`
+	if v.t.meta.partial && id != v.t.meta.self { // her source had the log at least as far as her last entry from it
+		query = `SELECT max(e.id) - (d.id << 40) FROM device d CROSS JOIN entry e ON e.id > d.id << 40 AND e.id < (d.id + 1) << 40 WHERE d.key = ?`
+	}
+	_, err := one(v.ctx, v.t, query, []any{id}, &seq)
 	v.err = errors.Join(v.err, err)
 	return seq
 }
@@ -160,7 +164,13 @@ func (v *view) Lost(bookings []core.ID) (lost []core.ID) {
 		}
 		return err
 	})
-	v.err = errors.Join(v.err, err)
+	dropped, failed := readNote[[][16]byte](v.ctx, v.t, settingLost)
+	for _, id := range dropped.What {
+		if slices.Contains(bookings, core.ID(id)) {
+			lost = append(lost, id)
+		}
+	}
+	v.err = errors.Join(v.err, err, failed)
 	return lost
 }
 

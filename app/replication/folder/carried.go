@@ -18,9 +18,9 @@ func (f *Folder) CheckCarried(ctx context.Context, path string) error {
 	if p.here.Header, err = f.transfer.Header(ctx); err != nil {
 		return err
 	}
-	keys, err := f.transfer.Keys(ctx)
 	content, _ := f.disk.read(path)
-	if _, verdict := p.open(carried, content, keys); verdict == signed && !p.mayImport(carried) {
+	_, verdict, err := p.open(carried, content)
+	if verdict == signed && !p.mayImport(carried) {
 		return core.Errorf(core.Refused, "This file depends on changes that this computer does not have. "+
 			"Use the shared folder in Settle, or ask a colleague for a transfer file that includes everything.")
 	}

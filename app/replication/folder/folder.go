@@ -10,36 +10,41 @@ import (
 	"settle.example/settle/marketplace/computer"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite"
-	"settle.example/settle/sync/identity"
 	"settle.example/settle/sync/oplog"
 )
 
 // Every is the time between passes.
 const Every = 30 * time.Second
 
-// Transfer reads and writes transfer files, without their encryption.
+// Transfer reads and writes transfer files.
 type Transfer interface {
-	// Keys open files here, and Recipients are the computers that may read what is written here.
-	Keys(ctx context.Context) ([]identity.Key, error)
-	Recipients(ctx context.Context) ([]identity.Recipient, error)
+	// Open returns the bundle in a file that is for this computer.
+	Open(ctx context.Context, file []byte) ([]byte, error)
+	// Recipients are the computers that may read what is written here.
+	Recipients(ctx context.Context) (sqlite.Recipients, error)
+	// Seal encrypts a bundle for the full computers, in one file with the others' envelopes.
+	Seal(plain []byte, to sqlite.Recipients, envelopes []Envelope) ([]byte, error)
 
 	// Header describes what this computer holds now.
 	Header(ctx context.Context) (Header, error)
 	// Write writes everything but the end item. A header without heads is written alone.
-	Write(ctx context.Context, w io.Writer, h Header, entries []oplog.Range, photos []core.BlobID) error
+	Write(ctx context.Context, w io.Writer, h Header, entries []oplog.Range, photos []core.BlobID, withList bool) error
+	// Answer returns the same for the envelope that answers a partial computer's last list.
+	Answer(ctx context.Context, to oplog.DeviceID, made time.Time) (sqlite.Answer, []byte, error)
 
 	// ReadHeader fails with ErrNewer for a later format.
 	ReadHeader(file []byte) (Header, error)
 	// Import stores the photos, and the entries of the logs that from accepts. A nil from accepts all.
 	Import(ctx context.Context, file []byte, from func(oplog.DeviceID) bool) error
-	// Receipt records what a member's header says that it holds.
-	Receipt(ctx context.Context, h Header) error
+	// Receipt records what a member's header or list says that it holds.
+	Receipt(ctx context.Context, h Header, hasList bool) error
 }
 
 // Errors of a [Transfer].
 var (
 	ErrNewer   = errors.New("the file is from a newer version")
 	ErrDamaged = errors.New("the file is damaged")
+	ErrStore   = errors.New("this computer's keys could not be read")
 )
 
 // Folder shares one store's changes. Several, in any processes, may use the same store.

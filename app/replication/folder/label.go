@@ -29,8 +29,8 @@ type Header struct {
 	Shown   []uint64     // the starts of photo ids, ascending
 }
 
-// head returns how far the writer holds a log.
-func (h *Header) head(log oplog.DeviceID) oplog.Held {
+// Head returns how far the writer holds a log.
+func (h *Header) Head(log oplog.DeviceID) oplog.Held {
 	at, found := slices.BinarySearchFunc(h.Held, log, func(h oplog.Held, id oplog.DeviceID) int { return h.Device.Compare(id) })
 	if !found {
 		return oplog.Held{}
@@ -53,12 +53,21 @@ const (
 	forUsed    purpose = "used"    // tells one computer that another has used its invitation
 )
 
+// part says which side of a partial computer's exchange a file of changes is. It is empty between full computers.
+type part string
+
+const (
+	asList     part = "list"
+	asEnvelope part = "envelope"
+)
+
 // label is what a file in the folder says about itself, beyond its header.
 type label struct {
 	Purpose purpose        `json:"purpose"`
 	Serial  uint64         `json:"serial"` // orders one writer's files, whatever its clock says
 	For     oplog.DeviceID `json:"for,omitzero"`
 	Epoch   oplog.Hash     `json:"epoch"` // see standing.epoch
+	Part    part           `json:"part,omitzero"`
 	Carries []oplog.Range  `json:"carries,omitempty"`
 	Needs   []oplog.Place  `json:"needs,omitempty"` // what a reader must hold already, so that no entry overtakes a removal
 	Wants   []oplog.Place  `json:"wants,omitempty"` // entries whose private part the writer lacks
@@ -93,7 +102,11 @@ func sign(body []byte, l label, key crypto.Signer) ([]byte, error) {
 		return nil, err
 	}
 	const itemStart = 1 + 4
-	padding := -(len(body) + itemStart + len(text) + tailSize) & (padTo - 1)
+	size := len(body) + itemStart + len(text) + tailSize
+	padding := -size & (padTo - 1)
+	if l.Part == asEnvelope {
+		padding = PaddedEnvelope(size) - size
+	}
 	file := binary.BigEndian.AppendUint32(append(body, 'P'), uint32(padding+len(text)+tailSize-1))
 	file = append(file, make([]byte, padding)...)
 	file = binary.BigEndian.AppendUint32(append(file, text...), uint32(len(text)))

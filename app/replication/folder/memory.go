@@ -46,6 +46,7 @@ type file struct {
 	Noted    bool       `json:",omitzero"` // as a receipt
 	Reported bool       `json:",omitzero"` // its version has been given to the store
 	Used     bool       `json:",omitzero"` // its writer's invitation had been used already
+	Unusable bool       `json:",omitzero"` // it is an envelope that the store refused
 	TriedAt  oplog.Hash `json:",omitzero"` // see standing.progress
 	Replaced time.Time  `json:",omitzero"` // since when this computer's file has not been needed
 }
@@ -59,10 +60,13 @@ type memory struct {
 	Lacked   map[uint64]time.Time      // since when a reader has lacked each photo
 	Refusals map[oplog.DeviceID]uint64 // the serial of each notice of this computer's removal, by its writer
 
+	Told     map[oplog.DeviceID][]uint64 `json:",omitempty"` // the news in each envelope of this computer's last file
+	Answered oplog.Hash                  `json:",omitzero"`  // see pass.question
+
 	Unwritten bool `json:",omitzero"` // the last write failed
 }
 
-// clone shares the headers' and labels' slices, which never change.
+// clone shares Told and the headers' and labels' slices, which never change.
 func (m *memory) clone() *memory {
 	copied := *m
 	copied.Files, copied.Lacked, copied.Refusals = maps.Clone(m.Files), maps.Clone(m.Lacked), maps.Clone(m.Refusals)

@@ -33,7 +33,7 @@ func (p *pass) writePhotos() (needed bool, _ error) {
 		!slices.ContainsFunc(l.Photos, func(id uint64) bool { return !slices.Contains(last.Label.Photos, id) }) {
 		return true, nil
 	}
-	return true, p.publish(Header{Version: p.here.Version, System: p.here.System, From: p.here.From}, l, photos)
+	return true, p.publish(Header{Version: p.here.Version, System: p.here.System, From: p.here.From}, l, contents{photos: photos})
 }
 
 // photosToSend serves the readers that wrote last first, so that someone on leave does not hold up the others.

@@ -25,7 +25,7 @@ type reader struct {
 
 // disowns reports whether the file shows that this computer's log once had other entries.
 func (r reader) disowns(s *standing) bool {
-	return r.differs[s.From] || r.Header.head(s.From).Seq > s.head(s.From).Seq
+	return r.differs[s.From] || r.Header.Head(s.From).Seq > s.Head(s.From).Seq
 }
 
 // plan is what this computer's file should hold.
@@ -68,7 +68,7 @@ func planFor(s *standing, readers []reader) plan {
 // invitation while its sender is away.
 func (s *standing) offersUnasked(log oplog.DeviceID) bool {
 	wanted := log == s.From || s.marks.Managers[core.DeviceID(log)]
-	return wanted && s.head(log).Seq <= maxUnasked && (len(s.members) > 1 || s.joining())
+	return wanted && s.Head(log).Seq <= maxUnasked && (len(s.members) > 1 || s.joining())
 }
 
 // firstToSend returns the first entry of a log that this computer should send to r. It is past the end if there is none.
@@ -77,7 +77,7 @@ func firstToSend(s *standing, head oplog.Held, r reader, all []reader) uint64 {
 	if r.differs[log] {
 		return 1 // so that it finds where the histories part
 	}
-	first := r.Header.head(log).Seq + 1
+	first := r.Header.Head(log).Seq + 1
 	if first <= head.Seq && log != s.From && first > s.removal(log) { // it is lacked, and may be left to another file
 		lacks := oplog.Range{Device: log, From: first, To: max(s.news(log), first)}
 		if slices.ContainsFunc(all, func(other reader) bool { return other.supplies(r, lacks) }) {
@@ -97,20 +97,20 @@ func (r reader) supplies(to reader, lacks oplog.Range) bool {
 	if r.file == to.file || !r.Label.carries(lacks) {
 		return false
 	}
-	knowsReader := r.Header.head(to.Header.From).Seq > 0
+	knowsReader := r.Header.Head(to.Header.From).Seq > 0
 	missed := to.Seen.Sub(r.Seen) > lateAfter
 	return knowsReader && !missed && len(r.differs) == 0 && holdsAll(&to.Header, r.Label.Needs)
 }
 
 func holdsAll(h *Header, places []oplog.Place) bool {
-	return !slices.ContainsFunc(places, func(at oplog.Place) bool { return h.head(at.Device).Seq < at.Seq })
+	return !slices.ContainsFunc(places, func(at oplog.Place) bool { return h.Head(at.Device).Seq < at.Seq })
 }
 
 // outdates reports whether this computer's current file must be replaced now.
 func (p plan) outdates(s *standing, own reader) bool {
 	overstates := len(own.differs) > 0 ||
-		slices.ContainsFunc(own.Header.Held, func(h oplog.Held) bool { return h.Seq > s.head(h.Device).Seq })
-	return overstates || own.Label.Epoch != s.epoch || p.withheld != (own.Header.head(s.From).Seq == 0) ||
+		slices.ContainsFunc(own.Header.Held, func(h oplog.Held) bool { return h.Seq > s.Head(h.Device).Seq })
+	return overstates || own.Label.Epoch != s.epoch || p.withheld != (own.Header.Head(s.From).Seq == 0) ||
 		slices.ContainsFunc(p.urgent, func(r oplog.Range) bool { return !own.Label.carries(r) })
 }
 
@@ -118,7 +118,7 @@ func (p plan) outdates(s *standing, own reader) bool {
 // cause no receipts.
 func owesReceipt(s *standing, own *file) bool {
 	return !slices.Equal(own.Header.Shown, s.Shown) || slices.ContainsFunc(s.Held, func(h oplog.Held) bool {
-		return h.Device != s.From && own.Header.head(h.Device).Seq < s.news(h.Device)
+		return h.Device != s.From && own.Header.Head(h.Device).Seq < s.news(h.Device)
 	})
 }
 

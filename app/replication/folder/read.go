@@ -1,10 +1,8 @@
 package folder
 
 import (
-	"bytes"
 	"context"
 	"errors"
-	"io"
 	"io/fs"
 	"path/filepath"
 	"slices"
@@ -68,7 +66,7 @@ func (p *pass) read() error {
 
 // reportVersions reports each file once, because it may stay in the folder long after its writer has been upgraded.
 func (p *pass) reportVersions() error {
-	for _, f := range p.readerFiles() {
+	for _, f := range p.memberFiles() {
 		if f.Reported {
 			continue
 		}
@@ -83,7 +81,7 @@ func (p *pass) reportVersions() error {
 // noteReceipts waits until this computer holds all that a header does. Until then it must not seem to have the news, since
 // what is missing may be a safety stop.
 func (p *pass) noteReceipts() (heard bool, _ error) {
-	for _, f := range p.readerFiles() {
+	for _, f := range slices.Concat(p.readerFiles(), p.askerFiles()) {
 		if !p.holdsAllOf(f) { // even if it was noted, as a backup may have been restored since
 			if err := p.store.NoteAhead(p.ctx, f.Header.From, f.Header.Held); err != nil {
 				return heard, err
@@ -93,7 +91,7 @@ func (p *pass) noteReceipts() (heard bool, _ error) {
 		if f.Noted {
 			continue
 		}
-		if err := p.transfer.Receipt(p.ctx, f.Header); err != nil {
+		if err := p.transfer.Receipt(p.ctx, f.Header, f.Label.Part == asList); err != nil {
 			return heard, err
 		}
 		f.Noted, heard = true, true
@@ -102,12 +100,12 @@ func (p *pass) noteReceipts() (heard bool, _ error) {
 }
 
 func (p *pass) holdsAllOf(f *file) bool {
-	return !slices.ContainsFunc(f.Header.Held, func(h oplog.Held) bool { return h.Seq > p.here.head(h.Device).Seq })
+	return !slices.ContainsFunc(f.Header.Held, func(h oplog.Held) bool { return h.Seq > p.here.Head(h.Device).Seq })
 }
 
 // isCaughtUp reports whether this computer holds all that some reader did.
 func (p *pass) isCaughtUp() bool {
-	return p.unread == 0 && slices.ContainsFunc(p.readerFiles(), p.holdsAllOf)
+	return p.unread == 0 && slices.ContainsFunc(p.readerFiles(), p.holdsAllOf) || p.isOnlySource()
 }
 
 // readEach returns the files that can be tried again in this pass.
@@ -151,8 +149,11 @@ func (p *pass) worthRetrying(f *file) bool {
 	if f.Verdict != signed || f.TriedAt == p.here.progress || p.here.isRemoved(f.Header.From) {
 		return false
 	}
+	if p.here.isPartial(p.here.From) && f.Label.Part != asEnvelope { // she may have dropped what it carries
+		return !f.Imported
+	}
 	return !f.Imported || p.lacksPhotosOf(f) || slices.ContainsFunc(f.Label.Carries, func(r oplog.Range) bool {
-		next := p.here.head(r.Device).Seq + 1
+		next := p.here.Head(r.Device).Seq + 1
 		return r.From <= next && next <= r.To
 	})
 }
@@ -163,13 +164,9 @@ func (p *pass) lacksPhotosOf(f *file) bool {
 
 // take acts on one file. It only fails if the store does.
 func (p *pass) take(f *file, content []byte) error {
-	keys, err := p.transfer.Keys(p.ctx)
-	if err != nil {
+	plain, verdict, err := p.open(f, content)
+	if f.Verdict = verdict; verdict != signed {
 		return err
-	}
-	var plain []byte
-	if plain, f.Verdict = p.open(f, content, keys); f.Verdict != signed {
-		return nil
 	}
 	if f.Header.From == p.here.From {
 		f.Mine = true
@@ -185,11 +182,8 @@ func (p *pass) take(f *file, content []byte) error {
 }
 
 // open decrypts a file and checks its signature. Nothing in it is used unless all of it has arrived.
-func (p *pass) open(f *file, content []byte, keys []identity.Key) (plain []byte, _ verdict) {
-	decrypted, err := identity.DecryptFile(bytes.NewReader(content), keys...)
-	if err == nil {
-		plain, err = io.ReadAll(decrypted)
-	}
+func (p *pass) open(f *file, content []byte) ([]byte, verdict, error) {
+	plain, err := p.transfer.Open(p.ctx, content)
 	var h Header
 	if err == nil {
 		h, err = p.transfer.ReadHeader(plain)
@@ -198,15 +192,17 @@ func (p *pass) open(f *file, content []byte, keys []identity.Key) (plain []byte,
 		f.Label, err = verify(plain, h.From)
 	}
 	switch {
+	case errors.Is(err, ErrStore):
+		return nil, unopened, err
 	case errors.Is(err, ErrNewer):
-		return nil, tooNew
+		return nil, tooNew, nil
 	case errors.Is(err, identity.ErrNotForYou), errors.Is(err, errUnsigned), err == nil && h.System != p.here.System:
-		return nil, notForUs
+		return nil, notForUs, nil
 	case err != nil:
-		return nil, damaged
+		return nil, damaged, nil
 	}
 	f.Header = h
-	return plain, signed
+	return plain, signed, nil
 }
 
 // believe uses a signed file as far as a connection would trust its writer.
@@ -215,6 +211,13 @@ func (p *pass) believe(f *file, plain []byte) error {
 	if p.here.isRemoved(writer) {
 		p.noteCall(f)
 		return nil
+	}
+	switch {
+	case f.Label.Part == asEnvelope:
+		return p.takeEnvelope(f, plain)
+	case p.here.isPartial(p.here.From) && f.Header.Version < p.here.Version:
+		f.Imported = true // as far as it ever will be: it would bring back other people's records
+		return p.noteRemoval(f)
 	}
 	if !p.here.isMember(writer) && !p.here.joining() {
 		if err := p.admit(f, plain); err != nil || !p.here.isMember(writer) {
@@ -297,8 +300,8 @@ func (p *pass) noteCall(f *file) {
 	}
 }
 
-// readerFiles returns the current file of each other member's computer.
-func (p *pass) readerFiles() (all []*file) {
+// memberFiles returns the current file of each other member's computer.
+func (p *pass) memberFiles() (all []*file) {
 	for at, f := range p.current() {
 		if at.purpose == forChanges && !f.Mine && p.here.isMember(at.writer) {
 			all = append(all, f)
@@ -306,4 +309,12 @@ func (p *pass) readerFiles() (all []*file) {
 	}
 	slices.SortFunc(all, func(a, b *file) int { return a.Header.From.Compare(b.Header.From) })
 	return all
+}
+
+// readerFiles returns those of the full computers that share with this one as what it now is. An envelope says nothing of
+// other people's logs, and a partial computer takes nothing else.
+func (p *pass) readerFiles() []*file {
+	return slices.DeleteFunc(p.memberFiles(), func(f *file) bool {
+		return !p.here.isFull(f.Header.From) || f.Unusable || (f.Label.Part == asEnvelope) != p.here.isPartial(p.here.From)
+	})
 }

@@ -63,13 +63,13 @@ func failure(dir string, cause error, sentence string) error {
 
 func (p *pass) report(failed error) Report {
 	readers := p.readerFiles()
-	r := Report{Path: p.Dir, Readers: len(readers), Unopened: p.count(notForUs), Skipped: p.count(damaged) + p.count(oversized)}
+	r := Report{Path: p.Dir, Readers: len(p.memberFiles()), Unopened: p.count(notForUs), Skipped: p.count(damaged) + p.count(oversized)}
 	r.Joining = failed == nil && p.here.joining()
 	r.CaughtUp = failed == nil && p.isCaughtUp()
 	r.Problem = p.obstacle(failed)
 	r.Failed = r.Problem != ""
 	if !r.Failed {
-		r.Problem = p.warning(readers)
+		r.Problem = p.warning(slices.Concat(readers, p.askerFiles()))
 	}
 	return r
 }

@@ -4,6 +4,7 @@ import (
 	"context"
 	"crypto/sha256"
 	"fmt"
+	"maps"
 	"time"
 
 	"settle.example/settle/marketplace/computer"
@@ -51,12 +52,21 @@ func (f *Folder) standing(ctx context.Context) (s standing, err error) {
 	s.locked = me.Removed && !s.joining() && !s.marks.RemovedItself
 	s.epoch = sha256.Sum256(fmt.Append(nil, s.members, s.marks.Removals, cuts, s.marks.Erased))
 	s.progress = sha256.Sum256(fmt.Append(nil, s.epoch, s.Held, s.locked))
+	if s.isPartial(s.From) { // only what every host hears of may make her write
+		full := maps.Clone(s.members)
+		maps.DeleteFunc(full, func(id oplog.DeviceID, _ sqlite.Admission) bool { return !s.isFull(id) })
+		s.epoch = sha256.Sum256(fmt.Append(nil, full, cuts))
+	}
 	return s, err
 }
 
 func (s *standing) joining() bool { return s.members[s.From] == sqlite.AdmissionUnknown }
 
-func (s *standing) isMember(id oplog.DeviceID) bool { return s.members[id] == sqlite.AdmissionMember }
+func (s *standing) isMember(id oplog.DeviceID) bool { return s.members[id].IsMember() }
+
+func (s *standing) isFull(id oplog.DeviceID) bool { return s.members[id] == sqlite.AdmissionMember }
+
+func (s *standing) isPartial(id oplog.DeviceID) bool { return s.members[id] == sqlite.AdmissionPartial }
 
 func (s *standing) isRemoved(id oplog.DeviceID) bool { return s.members[id] == sqlite.AdmissionRevoked }
 
@@ -65,7 +75,7 @@ func (s *standing) isRemoved(id oplog.DeviceID) bool { return s.members[id] == s
 func (s *standing) wasFast(readers []*file, now time.Time) (fast, corrected bool) {
 	const sameDate = 15 * time.Hour // allows for a wrong time zone
 	for _, r := range readers {
-		if r.Header.head(s.From) == s.head(s.From) && s.marks.LastSaved.Time().Sub(r.Header.Made) > oplog.FutureLimit {
+		if r.Header.Head(s.From) == s.Head(s.From) && s.marks.LastSaved.Time().Sub(r.Header.Made) > oplog.FutureLimit {
 			fast = true
 			corrected = corrected || now.Sub(r.Header.Made).Abs() < sameDate
 		}

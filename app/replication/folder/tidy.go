@@ -44,12 +44,12 @@ func (p *pass) tidy(needed map[slot]bool) {
 }
 
 func (p *pass) isAbandoned(f *file) bool {
-	if f.Mine || p.here.locked || !f.Label.For.IsZero() || p.at.Sub(f.Seen) < abandonedAfter {
+	if f.Mine || p.here.locked || p.here.isPartial(p.here.From) || !f.Label.For.IsZero() || p.at.Sub(f.Seen) < abandonedAfter {
 		return false
 	}
 	if f.Verdict != signed { // any other kind may be of use to another computer
 		return f.Verdict == damaged || f.Verdict == oversized || f.Verdict == stray
 	}
-	lacks := slices.ContainsFunc(f.Label.Carries, func(r oplog.Range) bool { return p.here.head(r.Device).Seq < r.To })
+	lacks := slices.ContainsFunc(f.Label.Carries, func(r oplog.Range) bool { return p.here.Head(r.Device).Seq < r.To })
 	return p.here.isRemoved(f.Header.From) || f.Imported && !lacks
 }

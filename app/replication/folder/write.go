@@ -1,13 +1,13 @@
 package folder
 
 import (
-	"bytes"
 	"errors"
 	"path/filepath"
 	"slices"
 	"time"
 
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/sync/identity"
 	"settle.example/settle/sync/oplog"
 	"settle.example/settle/sync/replica"
@@ -23,7 +23,7 @@ func (p *pass) write(flush bool) (map[slot]bool, error) {
 	}
 	needed := map[slot]bool{p.own(forChanges): true}
 	err := p.writeChanges(flush)
-	if err == nil {
+	if err == nil && !p.here.isPartial(p.here.From) {
 		err = p.writeNotices(needed)
 	}
 	if err == nil {
@@ -80,8 +80,18 @@ func (p *pass) writeChanges(flush bool) error {
 	}
 	next := planFor(&p.here, readers)
 	p.withheld = next.withheld
-	if due, err := p.isDue(next, len(readers)); err != nil || !due && !flush {
+	due, err := p.isDue(next, len(readers)+len(p.askerFiles()))
+	question := p.question()
+	if due = due || flush; err != nil || !due && p.Answered == question {
 		return err
+	}
+	answers, err := p.answers()
+	if err != nil {
+		return err
+	}
+	if !due && !p.hasNewsIn(answers) {
+		p.Answered = question
+		return nil
 	}
 	for i, r := range next.ranges { // a computer that lacked only a letter would otherwise need a file of its own
 		before, err := p.store.BeforeLetters(p.ctx, oplog.Place{Device: r.Device, Seq: r.From - 1})
@@ -98,9 +108,12 @@ func (p *pass) writeChanges(flush bool) error {
 	if err != nil {
 		return err
 	}
-	err = p.publish(h, label{Purpose: forChanges, Carries: next.ranges, Needs: next.needs, Wants: wants}, nil)
-	if err == nil {
-		p.NewsAt = time.Time{}
+	l := label{Purpose: forChanges, Carries: next.ranges, Needs: next.needs, Wants: wants}
+	if p.here.isPartial(p.here.From) {
+		l.Part, l.Wants = asList, nil
+	}
+	if err = p.publish(h, l, contents{answers: answers}); err == nil {
+		p.NewsAt, p.Told, p.Answered = time.Time{}, newsIn(answers), question
 	}
 	return err
 }
@@ -110,7 +123,7 @@ func (p *pass) isDue(next plan, readers int) (bool, error) {
 	if last == nil || p.Unwritten || elapsed(last.Seen, p.at, routineEvery) {
 		return true, nil
 	}
-	if p.NewsAt.IsZero() && owesReceipt(&p.here, last) {
+	if p.NewsAt.IsZero() && !p.here.isPartial(p.here.From) && owesReceipt(&p.here, last) {
 		p.NewsAt = p.at
 	}
 	if !p.NewsAt.IsZero() && elapsed(p.NewsAt, p.at, receiptDelay(readers)) {
@@ -141,30 +154,44 @@ func (p *pass) writeNotices(needed map[slot]bool) error {
 		if current[notice] != nil {
 			continue
 		}
-		if _, unusable := encrypt(nil, to); unusable != nil {
+		if _, unusable := identity.EncryptBytes(nil, to...); unusable != nil {
 			continue
 		}
 		h := Header{Version: f.Header.Version, System: p.here.System, From: p.here.From}
-		if err := p.publish(h, label{Purpose: notice.purpose, For: notice.reader}, nil, to...); err != nil {
+		if err := p.publish(h, label{Purpose: notice.purpose, For: notice.reader}, contents{to: to}); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-// publish puts a new file in the folder. Without recipients, it is for every member.
-func (p *pass) publish(h Header, l label, photos []core.BlobID, to ...identity.Recipient) (err error) {
+// contents is what a file has besides entries.
+type contents struct {
+	photos  []core.BlobID
+	answers []answer
+	to      []identity.Recipient // nil is every member that may read it
+}
+
+// publish puts a new file in the folder.
+func (p *pass) publish(h Header, l label, c contents) (err error) {
 	h.Made = p.at.UTC().Truncate(time.Second)
 	p.Serial++
 	l.Serial, l.ReplyTo = p.Serial, oplog.Hash(p.here.key.Recipient())
-	epoch := p.here.epoch
-	if to == nil {
+	epoch, to := p.here.epoch, sqlite.Recipients{Full: c.to}
+	if c.to == nil {
 		l.Epoch = epoch
 		if to, err = p.transfer.Recipients(p.ctx); err != nil {
 			return err
 		}
 	}
-	plain, err := p.pack(h, l, photos)
+	if l.Purpose != forChanges {
+		to.Partial = nil
+	}
+	plain, err := p.pack(h, l, c.photos)
+	if err != nil {
+		return err
+	}
+	envelopes, err := p.envelopes(c.answers, l)
 	if err != nil {
 		return err
 	}
@@ -175,9 +202,12 @@ func (p *pass) publish(h Header, l label, photos []core.BlobID, to ...identity.R
 	if p.here.epoch != epoch || p.here.From != h.From {
 		return errOvertaken
 	}
-	content, err := encrypt(plain, to)
+	content, err := p.transfer.Seal(plain, to, envelopes)
 	if err != nil {
 		return err
+	}
+	if len(content) > maxFile {
+		return errTooMuch
 	}
 	f := &file{Name: newName(h.System), Seen: p.at, Verdict: signed, Header: h, Label: l, Mine: true, Imported: true}
 	path := filepath.Join(p.Dir, f.Name)
@@ -205,7 +235,7 @@ func (p *pass) pack(h Header, l label, photos []core.BlobID) ([]byte, error) {
 		}
 	}
 	var body bounded
-	if err := p.transfer.Write(p.ctx, &body, h, l.Carries, photos); err != nil {
+	if err := p.transfer.Write(p.ctx, &body, h, l.Carries, photos, l.Part == asList); err != nil {
 		return nil, err
 	}
 	return sign(body, l, p.here.key)
@@ -220,15 +250,4 @@ func (b *bounded) Write(more []byte) (int, error) {
 	}
 	*b = append(*b, more...)
 	return len(more), nil
-}
-
-func encrypt(plain []byte, to []identity.Recipient) ([]byte, error) {
-	var content bytes.Buffer
-	w, err := identity.EncryptFile(&content, to)
-	if err != nil {
-		return nil, err
-	}
-	_, err = w.Write(plain)
-	err = errors.Join(err, w.Close())
-	return content.Bytes(), err
 }

@@ -24,7 +24,7 @@ var sets = map[string]map[string]int{
 	"change":    {"open": int(core.ChangeOpen), "in_effect": int(core.ChangeInEffect)},
 	"aggregate": {"system": int(core.AggregateSystem), "letter": int(core.AggregateLetter)},
 	"outcome":   {"applied": int(core.Applied), "waiting": int(core.Waiting)},
-	"part":      {"owed": int(oplog.Owed), "expired": int(oplog.PastDate), "present": int(oplog.Present)},
+	"part":      {"owed": int(oplog.Owed), "erased": int(oplog.Erased), "expired": int(oplog.PastDate), "present": int(oplog.Present)},
 	"gap":       {"bed": int(core.GapBed), "pickup": int(core.GapPickup)},
 	"notice":    {"mailed": int(core.NoticeMailed), "phoned": int(core.NoticePhoned), "refused": int(core.NoticeRefused)},
 	"reason": {

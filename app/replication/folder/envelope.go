@@ -1,0 +1,147 @@
+package folder
+
+import (
+	"crypto/sha256"
+	"errors"
+	"fmt"
+	"math/bits"
+	"slices"
+	"time"
+
+	"settle.example/settle/marketplace/sqlite"
+	"settle.example/settle/sync/oplog"
+)
+
+// Envelope is a whole bundle for one partial computer.
+type Envelope struct {
+	For   oplog.DeviceID
+	Plain []byte
+}
+
+// PaddedEnvelope returns the size to which an envelope is padded. Most then have the same, so that nobody can follow one
+// host's from file to file.
+func PaddedEnvelope(size int) int {
+	const least, step = 8 << 10, 1 << 20
+	if size > step {
+		return (size + step - 1) &^ (step - 1)
+	}
+	return max(least, 1<<bits.Len(uint(size-1)))
+}
+
+const (
+	// activeFor is how long a partial computer is answered although it lacks nothing, so that it knows that it has the news.
+	activeFor = 2 * routineEvery
+	// maxAnswered bounds the envelopes of one file, in bytes. The next file has the rest.
+	maxAnswered = maxFile / 4
+)
+
+// answer is an envelope without its label.
+type answer struct {
+	sqlite.Answer
+	to       oplog.DeviceID
+	plain    []byte
+	isActive bool // she has written lately
+}
+
+// askerFiles returns the current file of each partial computer, on a full one.
+func (p *pass) askerFiles() []*file {
+	return slices.DeleteFunc(p.memberFiles(), func(f *file) bool { return !p.here.isPartial(f.Header.From) || !p.here.isFull(p.here.From) })
+}
+
+// isOnlySource reports whether this is the only full computer, and has read what the others wrote.
+func (p *pass) isOnlySource() bool {
+	for id := range p.here.members {
+		if p.here.isFull(id) && id != p.here.From {
+			return false
+		}
+	}
+	return p.unread == 0 && slices.ContainsFunc(p.askerFiles(), p.holdsAllOf)
+}
+
+// question changes whenever an answer may have, so that an idle pass works none out. It is zero if nobody asks.
+func (p *pass) question() oplog.Hash {
+	askers := p.askerFiles()
+	if len(askers) == 0 {
+		return oplog.Hash{}
+	}
+	text := fmt.Append(nil, p.here.progress, p.here.Shown)
+	for _, f := range askers {
+		text = append(text, f.Name...)
+	}
+	return sha256.Sum256(text)
+}
+
+// answers serves the computers that wrote last first.
+func (p *pass) answers() (all []answer, _ error) {
+	askers, size := p.askerFiles(), 0
+	slices.SortStableFunc(askers, func(a, b *file) int { return b.Seen.Compare(a.Seen) })
+	for _, f := range askers {
+		if f.Header.Version < p.here.Version || size > maxAnswered {
+			continue
+		}
+		a, plain, err := p.transfer.Answer(p.ctx, f.Header.From, p.at.UTC().Truncate(time.Second))
+		switch {
+		case errors.Is(err, sqlite.ErrNoSource): // it is still catching up
+			return nil, nil
+		case err != nil:
+			return nil, err
+		}
+		if isActive := !elapsed(f.Seen, p.at, activeFor); isActive || len(a.News)+a.Lacks > 0 {
+			all, size = append(all, answer{a, f.Header.From, plain, isActive}), size+len(plain)
+		}
+	}
+	return all, nil
+}
+
+// hasNewsIn reports whether this computer's current file lacks something that cannot wait.
+func (p *pass) hasNewsIn(answers []answer) bool {
+	return slices.ContainsFunc(answers, func(a answer) bool {
+		told, wasAnswered := p.Told[a.to]
+		return !wasAnswered && a.isActive || slices.ContainsFunc(a.News, func(item uint64) bool {
+			_, isTold := slices.BinarySearch(told, item)
+			return !isTold
+		})
+	})
+}
+
+func newsIn(answers []answer) map[oplog.DeviceID][]uint64 {
+	if len(answers) == 0 {
+		return nil
+	}
+	told := map[oplog.DeviceID][]uint64{}
+	for _, a := range answers {
+		told[a.to] = slices.Sorted(slices.Values(a.News))
+	}
+	return told
+}
+
+// envelopes gives each answer a label of its own, because the file's would show everyone's logs.
+func (p *pass) envelopes(answers []answer, of label) (all []Envelope, _ error) {
+	for _, a := range answers {
+		l := label{Purpose: forChanges, Part: asEnvelope, Serial: of.Serial, ReplyTo: of.ReplyTo, Carries: a.Ranges, Wants: a.Excerpt.Wants}
+		plain, err := sign(a.plain, l, p.here.key)
+		if err != nil {
+			return nil, err
+		}
+		all = append(all, Envelope{a.to, plain})
+	}
+	return all, nil
+}
+
+// takeEnvelope needs no proof of its writer, because the store checks that against the entries in it. It passes over one
+// that its writer has replaced, which could bring back what has been dropped since.
+func (p *pass) takeEnvelope(f *file, plain []byte) error {
+	if err := p.noteRemoval(f); err != nil || p.here.locked {
+		return err
+	}
+	if p.current()[f.slot()] != f {
+		f.Imported = true
+		return nil
+	}
+	err := p.transfer.Import(p.ctx, plain, nil)
+	f.Unusable = errors.Is(err, sqlite.ErrOutOfStep) || errors.Is(err, sqlite.ErrUntrusted)
+	if f.Imported = err == nil; f.Unusable {
+		return nil
+	}
+	return err
+}

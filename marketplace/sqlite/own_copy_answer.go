@@ -1,0 +1,387 @@
+package sqlite
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"encoding/binary"
+	"maps"
+	"slices"
+
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/sync/excerpt"
+	"settle.example/settle/sync/identity"
+	"settle.example/settle/sync/oplog"
+)
+
+// Answer is what a full computer has for a partial one.
+type Answer struct {
+	Excerpt *excerpt.Excerpt
+
+	Own    []oplog.DeviceID // her computers, whose logs she holds whole
+	Ranges []oplog.Range    // what she lacks of those
+	Photos []core.BlobID    // that she lacks
+
+	// Her receipt: how much of her list this computer holds. It shows no more of someone else's log than she has.
+	Held  []oplog.Held
+	Shown []uint64
+
+	// Reached is this computer's receipt: how far she has all that is hers in each log.
+	Reached []oplog.Held
+	Lacks   int // loose entries
+	// News identifies each thing that she lacks, except letters, which may be about concerns.
+	News []uint64
+}
+
+// maxAnswerPhotos bounds the bytes of photos in one answer. The next one brings more.
+const maxAnswerPhotos = 8 << 20
+
+// ErrNoSource means that this computer is partial itself.
+var ErrNoSource = core.Errorf(core.NotAllowed, "This computer only holds your own records, so it cannot give another computer theirs. "+
+	"Ask a recruitment lead or a coordinator for a transfer file.")
+
+// AnswerFor answers a member's list from one snapshot. reader is her computer with seq 0, or an invitation that she has
+// yet to use. Without a list, it answers the last one that [Store.NoteList] was given, or else an empty one.
+func (s *Store) AnswerFor(ctx context.Context, reader oplog.Place, held *excerpt.List) (Answer, error) {
+	return get(ctx, s.askEvenIfRemoved, func(a *asking) (_ Answer, err error) {
+		if !a.me.Roles.Has(core.FullRoles) {
+			return Answer{}, ErrNoSource
+		}
+		person, device := a.readerAt(reader)
+		if person.IsZero() {
+			return Answer{}, core.Errorf(core.NotAllowed, "That computer or invitation does not belong to a current member. "+
+				"Ask your Settle registrar (who manages access) for a new invitation.")
+		}
+		if held == nil {
+			if held, err = lastListOf(ctx, a, device); err != nil {
+				return Answer{}, err
+			}
+		}
+		c, err := a.chooseFor(ctx, person, device)
+		if err != nil {
+			return Answer{}, err
+		}
+		return c.answer(reader, held)
+	})
+}
+
+func (a *asking) readerAt(at oplog.Place) (person core.ID, device core.DeviceID) {
+	ref := refOf(at)
+	if actor, isMember := a.sys.ActorOf(ref.Device); ref.Seq == 0 && isMember {
+		return actor.Person, ref.Device
+	}
+	if i, ok := a.sys.InvitationByRef(ref); ok && !i.Withdrawn {
+		return i.Person, device
+	}
+	return person, device
+}
+
+func refOf(at oplog.Place) core.Ref { return core.Ref{Device: core.DeviceID(at.Device), Seq: at.Seq} }
+
+func placeOf(ref core.Ref) oplog.Place {
+	return oplog.Place{Device: oplog.DeviceID(ref.Device), Seq: ref.Seq}
+}
+
+func shortSum(system oplog.Hash, at oplog.Place, body []byte) excerpt.Sum {
+	sum := identity.SumOfEntry(system, at.Device, at.Seq, body)
+	return excerpt.Sum(sum[:])
+}
+
+// answering compares the chosen entries with her list.
+type answering struct {
+	*chooser
+	Answer
+	list   *excerpt.List
+	listed map[core.Ref]*excerpt.Item
+	whole  map[core.DeviceID]uint64 // how far she holds the history that is here
+	lacked map[core.DeviceID]uint64 // the first chosen entry that she lacks
+	items  map[core.Ref]excerpt.Item
+}
+
+func (c *chooser) answer(reader oplog.Place, held *excerpt.List) (Answer, error) {
+	m, err := readMeta(c.ctx, c)
+	n := &answering{
+		chooser: c, list: held, listed: map[core.Ref]*excerpt.Item{}, whole: map[core.DeviceID]uint64{},
+		lacked: map[core.DeviceID]uint64{}, items: map[core.Ref]excerpt.Item{},
+	}
+	n.Excerpt = &excerpt.Excerpt{System: m.system, From: oplog.DeviceID(m.self), For: reader, Whole: held.Whole, Complete: true}
+	for at, item := range excerpt.Items(held.Loose) {
+		n.listed[refOf(at)] = item
+	}
+	for _, step := range []func() error{n.compareLogs, n.addOwnLogs, n.comparePhotos, n.addChosen, n.addUnchosen, n.addReached} {
+		if err == nil {
+			err = step()
+		}
+	}
+	for _, ref := range slices.SortedFunc(maps.Keys(n.items), compareRefs) {
+		if item := n.items[ref]; !item.Drop || n.Excerpt.Complete {
+			n.Excerpt.Logs = excerpt.Add(n.Excerpt.Logs, oplog.DeviceID(ref.Device), item)
+			if item.Drop {
+				n.noteNews('d', ref)
+			}
+		}
+	}
+	slices.SortFunc(n.Held, compareHeld)
+	return n.Answer, err
+}
+
+func compareRefs(a, b core.Ref) int {
+	return cmp.Or(core.CompareDevices(a.Device, b.Device), cmp.Compare(a.Seq, b.Seq))
+}
+
+func compareHeld(a, b oplog.Held) int { return a.Device.Compare(b.Device) }
+
+func (n *answering) noteNews(kind byte, ref core.Ref) {
+	id := core.SubjectOf(ref)
+	n.News = append(n.News, binary.BigEndian.Uint64(id[:])^uint64(kind))
+}
+
+// headUpTo returns the head of a log, or an earlier entry. Its Seq is 0 if none is here.
+func (n *answering) headUpTo(device core.DeviceID, most uint64) (h oplog.Held, isForked bool, _ error) {
+	h.Device = oplog.DeviceID(device)
+	_, err := one(n.ctx, n, `SELECT min(d.seq, ?2), e.hash, d.id IN (SELECT device FROM fork)
+		FROM device d LEFT JOIN entry e ON e.id = d.id << 40 | min(d.seq, ?2) WHERE d.key = ?1`,
+		[]any{device, min(most, maxSeq)}, &h.Seq, &h.Hash, &isForked)
+	return h, isForked, err
+}
+
+func (n *answering) compareLogs() error {
+	for _, theirs := range n.list.Whole {
+		device := core.DeviceID(theirs.Device)
+		ours, isForked, err := n.headUpTo(device, theirs.Seq)
+		if err != nil {
+			return err
+		}
+		if ours == theirs || ours.Seq < theirs.Seq && n.isHers(device) {
+			n.whole[device] = theirs.Seq
+		}
+		if ours != theirs && !isForked {
+			n.Excerpt.Complete = false
+			n.noteNews('h', core.Ref{Device: device, Seq: ours.Seq})
+		}
+		if isForked && ours.Seq < theirs.Seq { // so that she stops sending the rest
+			ours = theirs
+		}
+		if ours.Seq > 0 && !n.isHers(device) {
+			n.Held = append(n.Held, ours)
+		}
+	}
+	return nil
+}
+
+func (n *answering) addOwnLogs() error {
+	for _, at := range n.list.Owed {
+		if device := core.DeviceID(at.Device); n.isHers(device) && at.Seq > 0 && at.Seq <= n.whole[device] {
+			if part, _, err := n.partOf(refOf(at)); err != nil {
+				return err
+			} else if len(part) > 0 {
+				n.whole[device] = at.Seq - 1
+			}
+		}
+	}
+	for _, device := range slices.SortedFunc(slices.Values(n.owners.devices[n.reader]), core.CompareDevices) {
+		head, isForked, err := n.headUpTo(device, maxSeq)
+		if err != nil {
+			return err
+		}
+		if n.Own = append(n.Own, head.Device); isForked {
+			n.noteNews('f', core.Ref{Device: device, Seq: head.Seq})
+		}
+		if head.Seq == 0 {
+			continue
+		}
+		n.Held = append(n.Held, head)
+		if from := n.whole[device] + 1; from <= head.Seq {
+			n.Ranges = append(n.Ranges, oplog.Range{Device: head.Device, From: from, To: head.Seq})
+			n.noteNews('r', core.Ref{Device: device, Seq: n.lastNewsIn(device)})
+		}
+		if err := n.addOwnParts(device); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// lastNewsIn returns the last entry of one of her logs that is not a letter.
+func (n *answering) lastNewsIn(device core.DeviceID) (seq uint64) {
+	for ref, e := range n.chosen {
+		if ref.Device == device && e.aggregate != core.AggregateLetter {
+			seq = max(seq, ref.Seq)
+		}
+	}
+	return seq
+}
+
+// addOwnParts lists the private parts of one of her logs that are erased or missing here.
+func (n *answering) addOwnParts(device core.DeviceID) error {
+	log, err := deviceNumber(n.ctx, n.querier, device)
+	if err != nil {
+		return err
+	}
+	return n.each(n.ctx, `SELECT entry, state = {part: owed} FROM part WHERE entry BETWEEN ?1 AND ?2 AND state IN ({part: owed, erased})`,
+		[]any{rowID(log, 1), rowID(log, maxSeq)}, func(scan scanner) error {
+			var row int64
+			var isOwed bool
+			err := scan(&row, &isOwed)
+			switch ref := (core.Ref{Device: device, Seq: seqOfRow(row)}); {
+			case !isOwed:
+				n.addErased(ref)
+			case len(n.Excerpt.Wants) < excerpt.MaxOwed:
+				n.Excerpt.Wants = append(n.Excerpt.Wants, placeOf(ref))
+			}
+			return err
+		})
+}
+
+func (n *answering) addErased(ref core.Ref) {
+	n.Excerpt.Erased = append(n.Excerpt.Erased, placeOf(ref))
+	n.noteNews('e', ref)
+}
+
+func (n *answering) partOf(ref core.Ref) ([]byte, oplog.PrivateState, error) {
+	row, err := entryRow(n.ctx, n.querier, ref)
+	if err != nil {
+		return nil, oplog.NoPrivate, err
+	}
+	return partAt(n.ctx, n, row)
+}
+
+func (n *answering) comparePhotos() error {
+	for _, short := range n.list.Photos {
+		from := binary.BigEndian.AppendUint64(nil, short)
+		to := slices.Concat(from, bytes.Repeat([]byte{0xff}, len(core.BlobID{})))
+		var isHere bool
+		isShown, err := one(n.ctx, n, "SELECT EXISTS (SELECT 1 FROM blob WHERE id = photo.blob) FROM photo WHERE blob BETWEEN ? AND ?",
+			[]any{from, to}, &isHere)
+		switch {
+		case err != nil:
+			return err
+		case isHere:
+			n.Shown = append(n.Shown, short)
+		case isShown:
+			n.Excerpt.Complete = false
+		}
+	}
+	rooms := slices.AppendSeq(slices.Collect(maps.Keys(n.mine)), maps.Keys(n.listings))
+	room := maxAnswerPhotos
+	return n.each(n.ctx, `SELECT DISTINCT b.id, length(b.bytes) FROM json_each(?) j CROSS JOIN aggregate g ON g.subject = unhex(j.value)
+		CROSS JOIN photo p ON p.room = g.id CROSS JOIN blob b ON b.id = p.blob ORDER BY 1`, []any{list(rooms)}, func(scan scanner) error {
+		var id core.BlobID
+		var size int
+		err := scan(&id, &size)
+		short := binary.BigEndian.Uint64(id[:])
+		if _, isHeld := slices.BinarySearch(n.list.Photos, short); !isHeld && size <= room {
+			n.Photos, n.News, room = append(n.Photos, id), append(n.News, short), room-size
+		}
+		return err
+	})
+}
+
+func (n *answering) addChosen() error {
+	var rows []int64
+	for _, e := range n.chosen {
+		rows = append(rows, e.row)
+	}
+	erased, err := collectMap[int64, bool](n.ctx, n, `SELECT p.entry, 1 FROM json_each(?) j CROSS JOIN part p ON p.entry = j.value
+		WHERE p.state = {part: erased}`, []any{list(rows)})
+	for ref, e := range n.chosen {
+		if err == nil && !n.isHers(ref.Device) {
+			err = n.addEntry(e, erased[e.row])
+		}
+	}
+	for ref, e := range n.chosen { // she checks a signature when its entry arrives, so it goes again
+		f, isSignature := e.entry.Fact.(*core.EntriesSigned)
+		if item, isSent := n.items[ref]; isSignature && isSent &&
+			slices.ContainsFunc(f.Seqs, func(seq uint64) bool { return n.items[core.Ref{Device: f.Of, Seq: seq}].Body != nil }) {
+			item.Body = e.body
+			n.items[ref] = item
+		}
+	}
+	slices.SortFunc(n.Excerpt.Erased, func(a, b oplog.Place) int { return compareRefs(refOf(a), refOf(b)) })
+	return err
+}
+
+func (n *answering) addEntry(e *bodiedEntry, isErased bool) (err error) {
+	ref := e.entry.Ref
+	item := excerpt.Item{Seq: ref.Seq, Sum: shortSum(n.Excerpt.System, placeOf(ref), e.body)}
+	listed := n.listed[ref]
+	if listed != nil && listed.Sum != item.Sum {
+		listed = nil
+	}
+	isHeld := listed != nil || ref.Seq <= n.whole[ref.Device]
+	if isErased && (listed == nil || listed.State != oplog.NoPrivate) {
+		n.addErased(ref)
+	}
+	if !isHeld || listed != nil && listed.State == oplog.Owed {
+		if item.Private, item.State, err = partAt(n.ctx, n, e.row); len(item.Private) > 0 {
+			item.State = oplog.Present // also if it is hidden here: see Part
+		}
+	}
+	if !isHeld || item.State == oplog.Present {
+		item.Body = e.body
+		n.Lacks++
+		if n.lacked[ref.Device] = min(cmp.Or(n.lacked[ref.Device], ref.Seq), ref.Seq); e.aggregate != core.AggregateLetter {
+			n.noteNews(byte(item.State), ref)
+		}
+	}
+	n.items[ref] = item
+	return err
+}
+
+// addUnchosen marks the rest of her list to be dropped. An entry that is not here may be newer than this computer's
+// records, unless its log has ended.
+func (n *answering) addUnchosen() error {
+	for at, listed := range excerpt.Items(n.list.Loose) {
+		ref := refOf(at)
+		if n.chosen[ref] != nil {
+			continue
+		}
+		head, isForked, err := n.headUpTo(ref.Device, ref.Seq)
+		if err != nil {
+			return err
+		}
+		hasEnded := isForked || admissionOf(n.sys, ref.Device) == AdmissionRevoked || head.Seq < ref.Seq && n.isReplaced(ref.Device)
+		if head.Seq < ref.Seq && !hasEnded {
+			n.Excerpt.Complete = false
+		}
+		if _, state, err := n.partOf(ref); err != nil {
+			return err
+		} else if state == oplog.Erased && listed.State != oplog.NoPrivate {
+			n.addErased(ref)
+		}
+		n.items[ref] = excerpt.Item{Seq: ref.Seq, Sum: listed.Sum, Drop: true}
+	}
+	for _, h := range n.list.Whole {
+		if device := core.DeviceID(h.Device); n.Excerpt.Complete && !n.isHers(device) {
+			n.noteNews('d', core.Ref{Device: device})
+		}
+	}
+	return nil
+}
+
+func (n *answering) isReplaced(device core.DeviceID) bool {
+	return slices.ContainsFunc(n.owners.devices[n.owners.of[device]], func(other core.DeviceID) bool {
+		d := n.sys.Devices[other]
+		return d != nil && d.Of == device
+	})
+}
+
+func (n *answering) addReached() error {
+	logs := map[core.DeviceID]uint64{}
+	for ref := range n.chosen {
+		logs[ref.Device] = cmp.Or(n.lacked[ref.Device], maxSeq+1) - 1
+		if n.isHers(ref.Device) {
+			logs[ref.Device] = n.whole[ref.Device]
+		}
+	}
+	for _, device := range slices.SortedFunc(maps.Keys(logs), core.CompareDevices) {
+		head, _, err := n.headUpTo(device, logs[device])
+		if err != nil {
+			return err
+		}
+		if head.Seq > 0 {
+			n.Reached = append(n.Reached, head)
+		}
+	}
+	return nil
+}

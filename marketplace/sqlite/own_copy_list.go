@@ -1,0 +1,67 @@
+package sqlite
+
+import (
+	"context"
+	"time"
+
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/sync/excerpt"
+	"settle.example/settle/sync/oplog"
+)
+
+// looseEntries selects the entries e that are held without their logs d: those beyond its head.
+const looseEntries = " FROM device d CROSS JOIN entry e ON e.id > (d.id << 40 | d.seq) AND e.id < (d.id + 1) << 40"
+
+// LooseEntries returns the entries that this computer holds singly, and the private parts that it lacks in whole logs.
+// They are for an [excerpt.List].
+func (s *Store) LooseEntries(ctx context.Context) (loose []excerpt.Log, owed []oplog.Place, _ error) {
+	err := s.readers.look(ctx, func(q querier) error {
+		m, err := readMeta(ctx, q)
+		if err != nil || !m.partial {
+			return err
+		}
+		const isOwed = "p.state = {part: owed} AND (p.delete_after IS NULL OR p.delete_after >= ?1)"
+		today := oplog.DayOf(s.now())
+		owed, err = collect(ctx, q, `SELECT d.key, p.entry - (d.id << 40) FROM part p CROSS JOIN device d ON d.id = p.entry >> 40
+			WHERE `+isOwed+` AND p.entry <= (d.id << 40 | d.seq) ORDER BY p.entry DESC LIMIT ?2`, []any{today, excerpt.MaxOwed},
+			func(at *oplog.Place) []any { return []any{&at.Device, &at.Seq} })
+		if err != nil {
+			return err
+		}
+		// A part that is not in the table is in a pack, or there is none. Either way an erasure should be sent.
+		return q.each(ctx, `SELECT d.key, e.id, e.body, CASE WHEN `+isOwed+` THEN ?2 WHEN p.entry IS NULL OR p.bytes IS NOT NULL THEN ?3 END`+
+			looseEntries+` LEFT JOIN part p ON p.entry = e.id ORDER BY d.id, e.id`, []any{today, oplog.Owed, oplog.Present}, func(scan scanner) error {
+			var at oplog.Place
+			var row int64
+			var body []byte
+			var state oplog.PrivateState
+			err := scan(&at.Device, &row, &body, &state)
+			at.Seq = seqOfRow(row)
+			loose = excerpt.Add(loose, at.Device, excerpt.Item{Seq: at.Seq, Sum: shortSum(m.system, at, body), State: state})
+			return err
+		})
+	})
+	return loose, owed, err
+}
+
+// NoteList keeps a member's signed list, so that later files can answer it. It ignores one that is older than the last,
+// unless that was dated after now.
+func (s *Store) NoteList(ctx context.Context, held *excerpt.List, signed []byte, now time.Time) error {
+	return s.writeLazy(ctx, func(t *tx) error {
+		if _, isMember := t.sys.ActorOf(core.DeviceID(held.From)); !isMember || t.meta.partial {
+			return nil
+		}
+		return t.exec(ctx, `INSERT INTO partial_list (device, made, list) VALUES (?1, ?2, ?3)
+			ON CONFLICT DO UPDATE SET made = ?2, list = ?3 WHERE made <= ?2 OR made > ?4`, held.From, held.Made, signed, now.UnixNano())
+	})
+}
+
+// lastListOf returns an empty list if none has been kept.
+func lastListOf(ctx context.Context, q querier, device core.DeviceID) (*excerpt.List, error) {
+	var signed []byte
+	_, err := one(ctx, q, "SELECT list FROM partial_list WHERE device = ?", []any{device}, &signed)
+	if held, damaged := excerpt.ReadList(signed); damaged == nil {
+		return held, err
+	}
+	return &excerpt.List{}, err
+}

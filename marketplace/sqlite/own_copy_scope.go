@@ -1,0 +1,164 @@
+package sqlite
+
+import (
+	"context"
+	"errors"
+	"math"
+	"slices"
+
+	"settle.example/settle/marketplace/core"
+)
+
+// owners says whose each computer is. It includes removed ones, and any that share an invitation.
+type owners struct {
+	members  int64 // see meta.members
+	of       map[core.DeviceID]core.ID
+	devices  map[core.ID][]core.DeviceID
+	everFull []core.ID // who has ever had a full role
+}
+
+// owners is cached, because a source would otherwise read every member for each answer.
+func (a *asking) owners() *owners {
+	if known := a.s.owners.Load(); known != nil && known.members == a.members && a.members != 0 {
+		return known
+	}
+	o := ownersIn(a.sys)
+	if o.members = a.members; a.members != 0 {
+		a.s.owners.Store(o)
+	}
+	return o
+}
+
+func ownersIn(sys *core.System) *owners {
+	o := &owners{of: map[core.DeviceID]core.ID{}, devices: map[core.ID][]core.DeviceID{}}
+	for _, i := range sys.Invitations {
+		for _, device := range i.Uses {
+			o.of[device] = i.Person
+		}
+	}
+	for _, d := range sys.Gone {
+		o.of[d.ID] = d.Person
+	}
+	for id, d := range sys.Devices {
+		o.of[id] = d.Person
+	}
+	for device, person := range o.of {
+		o.devices[person] = append(o.devices[person], device)
+	}
+	for id, p := range sys.Persons {
+		if p.EverHeld(core.FullRoles) {
+			o.everFull = append(o.everFull, id)
+		}
+	}
+	return o
+}
+
+// ownScope is the records that one member has to do with.
+type ownScope struct {
+	reader core.ID
+	device core.DeviceID // zero until she has used her invitation
+
+	mine        map[core.ID]bool         // her records as a member, and her homes, rooms, offers, bookings and pairings
+	guestsUntil map[core.ID]core.Instant // when her last agreement with each guest ended; zero if she only wrote about them
+	supported   map[core.ID]bool         // the guests whose pastoral contact she is, and their bookings and pairings
+	listings    map[core.ID][]core.ID    // the homes, rooms and offers of those, with what is other people's in each
+	helpers     map[core.ID]bool         // the hosts and volunteers of those
+}
+
+// Rooms and offers of the members in ?1.
+const (
+	herRooms  = "SELECT room FROM room WHERE host IN " + myPeople + " UNION SELECT room FROM room WHERE owner IN " + myPeople + " AND +host IS NULL"
+	herOffers = "SELECT offer FROM offer WHERE volunteer IN " + myPeople
+)
+
+func (a *asking) scopeOf(ctx context.Context, person core.ID, device core.DeviceID) (*ownScope, error) {
+	s := &ownScope{
+		reader: person, device: device,
+		mine: map[core.ID]bool{}, supported: map[core.ID]bool{}, listings: map[core.ID][]core.ID{}, helpers: map[core.ID]bool{},
+	}
+	if err := s.findOwn(ctx, a); err != nil {
+		return nil, err
+	}
+	return s, s.findSupported(ctx, a)
+}
+
+func (s *ownScope) findOwn(ctx context.Context, a *asking) error {
+	people, err := a.withDuplicates(ctx, s.reader)
+	if err != nil {
+		return err
+	}
+	records, err := a.ids(ctx, `SELECT unhex(value) FROM json_each(?1)
+		UNION SELECT id FROM home WHERE host IN `+myPeople+` UNION SELECT id FROM home WHERE owner IN `+myPeople+` AND +host IS NULL
+		UNION SELECT id FROM room WHERE room IN (`+herRooms+`) UNION SELECT home FROM room WHERE room IN (`+herRooms+`) AND +home IS NOT NULL
+		UNION SELECT id FROM booking WHERE room IN (`+herRooms+`)
+		UNION SELECT id FROM offer WHERE offer IN (`+herOffers+`) UNION SELECT id FROM pairing WHERE offer IN (`+herOffers+`)`, people)
+	if err != nil {
+		return err
+	}
+	for _, id := range records {
+		s.mine[id] = true
+	}
+	s.guestsUntil, err = collectMap[core.ID, core.Instant](ctx, a, `SELECT arrival, max(until) FROM (
+		SELECT p.arrival, CASE WHEN b.state = {booking: draft} THEN 0 WHEN p.left_on IS NOT NULL THEN max(b.guests_at, b.asked_at)
+			WHEN b.state IN ({booking: confirmed, arrived, conflict}) THEN ?2 ELSE max(b.deadline, b.ended_at, b.news_at) END AS until
+		FROM booking b CROSS JOIN booking_person p ON p.booking = b.booking WHERE b.room IN (`+herRooms+`)
+		UNION ALL SELECT p.arrival, CASE p.state WHEN {pairing: accepted} THEN ?2 WHEN {pairing: asked} THEN p.deadline
+			ELSE (SELECT max(e.clock >> 16) / 1000 FROM entry e WHERE e.aggregate = p.offer AND instr(e.body, p.id)) END
+		FROM pairing p WHERE p.offer IN (`+herOffers+`)) GROUP BY arrival`, []any{people, int64(math.MaxInt64)})
+	return err
+}
+
+func (s *ownScope) findSupported(ctx context.Context, a *asking) error {
+	guests, err := a.ids(ctx, "SELECT id FROM arrival WHERE pastoral = ?", s.reader)
+	if err != nil || len(guests) == 0 {
+		return err
+	}
+	agreements, err := a.ids(ctx, `SELECT b.id FROM booking_person p CROSS JOIN booking b ON b.booking = p.booking WHERE p.arrival IN `+myPeople+`
+		UNION SELECT id FROM pairing WHERE arrival IN `+myPeople, list(guests))
+	if err != nil {
+		return err
+	}
+	for _, id := range slices.Concat(guests, agreements) {
+		s.supported[id] = true
+	}
+	sharers, err := a.ids(ctx, "SELECT p.arrival FROM booking b CROSS JOIN booking_person p ON p.booking = b.booking WHERE b.id IN "+myPeople, list(agreements))
+	for _, sharer := range sharers {
+		s.guestsUntil[sharer] = math.MaxInt64
+	}
+	return errors.Join(err, s.findListings(ctx, a, list(agreements)))
+}
+
+// findListings finds the listings of some bookings and pairings.
+func (s *ownScope) findListings(ctx context.Context, a *asking, agreements string) error {
+	type listing struct {
+		row              int64
+		id, home, helper core.ID
+	}
+	listings, err := collect(ctx, a, `SELECT r.room, r.id, r.home, ifnull(r.host, r.owner) FROM booking b CROSS JOIN room r ON r.room = b.room WHERE b.id IN `+myPeople+`
+		UNION SELECT o.offer, o.id, NULL, o.volunteer FROM pairing p CROSS JOIN offer o ON o.offer = p.offer WHERE p.id IN `+myPeople,
+		[]any{agreements}, func(l *listing) []any { return []any{&l.row, &l.id, &l.home, &l.helper} })
+	if err != nil {
+		return err
+	}
+	merges, err := storeIndex{ctx, a}.Merges()
+	if err != nil {
+		return err
+	}
+	for _, l := range listings {
+		if !l.home.IsZero() {
+			s.listings[l.home] = nil
+		}
+		if !l.helper.IsZero() {
+			for _, person := range append(merges.Duplicates(l.helper), l.helper, merges.Kept(l.helper)) {
+				s.helpers[person] = true
+			}
+		}
+		s.listings[l.id], err = a.ids(ctx, `SELECT id FROM booking WHERE room = ?2 AND id NOT IN `+myPeople+`
+			UNION SELECT c.id FROM booking b CROSS JOIN change c ON c.booking = b.booking WHERE b.room = ?2 AND b.id NOT IN `+myPeople+`
+			UNION SELECT id FROM pairing WHERE offer = ?2 AND id NOT IN `+myPeople, agreements, l.row)
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}

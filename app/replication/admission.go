@@ -34,6 +34,10 @@ func (a *admission) refresh(ctx context.Context) (changed bool, err error) {
 	if err != nil {
 		return false, err
 	}
+	alone, err := a.store.IsOnlyFull(ctx)
+	if err != nil {
+		return false, err
+	}
 	known := make(map[oplog.DeviceID]replica.Standing, len(all))
 	a.mu.Lock()
 	defer a.mu.Unlock()
@@ -42,7 +46,7 @@ func (a *admission) refresh(ctx context.Context) (changed bool, err error) {
 		changed = changed || a.known[id] != known[id]
 	}
 	changed = changed || len(known) != len(a.known)
-	a.known, a.alone = known, !hasOtherFull(all, oplog.DeviceID(a.store.Device()))
+	a.known, a.alone = known, alone
 	return changed, nil
 }
 

@@ -55,8 +55,6 @@ var (
 		"If you still have access, give the sender a transfer file from this computer, then ask for a new file. "+
 		"If you are still joining, you need the transfer file "+
 		"that was made for your invitation. If there is none, ask for a new invitation with its own transfer file.")
-	errTooMuch = core.Errorf(core.Refused, "A host or volunteer has more records than one transfer file can give them. "+
-		"Tell your Settle registrar (who manages access).")
 	errForeign = core.Errorf(core.Refused, "This transfer file belongs to a different Settle system. "+
 		"Nothing has been imported.")
 	errNewer = core.Errorf(core.Invalid, "This transfer file was saved in a newer version of Settle. "+

@@ -95,10 +95,6 @@ func (to audience) begin(ctx context.Context, store *sqlite.Store, out io.Writer
 	if err != nil {
 		return nil, nil, err
 	}
-	parts, err := envelopes(ctx, store, to.Recipients, o)
-	if err != nil {
-		return nil, nil, err
-	}
-	encrypted, err := encryptParts(out, to.Recipients, parts)
+	encrypted, err := encryptParts(out, to.Recipients, func(reader oplog.DeviceID) ([]byte, error) { return paddedEnvelope(ctx, store, reader, o) })
 	return e, encrypted, err
 }

@@ -78,8 +78,26 @@ func (i *importer) take(open func(use func(*bufio.Reader, Contents) error) error
 	}
 	return open(func(r *bufio.Reader, c Contents) error {
 		i.r, i.done.Contents = r, c
+		if err := i.keepOthersOut(); err != nil {
+			return err
+		}
 		return i.run()
 	})
+}
+
+// keepOthersOut stops an earlier version's file, or another host's, from filling a partial computer again. It still takes
+// her own logs.
+func (i *importer) keepOthersOut() error {
+	isPartial, err := i.store.IsPartial(i.ctx)
+	if err != nil || !isPartial || i.only != nil {
+		return err
+	}
+	maker, err := i.store.Admission(i.ctx, i.done.From)
+	self, failed := i.store.Admission(i.ctx, oplog.DeviceID(i.store.Device()))
+	if self == sqlite.AdmissionPartial && (i.done.IsOutdated() || maker == sqlite.AdmissionPartial) {
+		i.ownOnly = true
+	}
+	return errors.Join(err, failed)
 }
 
 // Inspect reads a bundle's header and stores nothing. It fails as Import does, but does not check the rest of the file.
@@ -152,9 +170,10 @@ type importer struct {
 	done  Imported
 
 	noReceipt      bool                      // the caller decides whether to believe the header
-	only           func(oplog.DeviceID) bool // the logs to take, and no excerpt; nil takes all
+	only           func(oplog.DeviceID) bool // the logs to take; nil takes all
 	isFromStranger bool                      // nothing is stored unless an excerpt shows who it is
 	refusesExcerpt bool
+	ownOnly        bool // see keepOthersOut
 
 	held       *excerpt.List // if it is a partial computer's bundle
 	signedList []byte
@@ -166,6 +185,8 @@ type importer struct {
 	runs   []*oplog.Run         // read and not stored yet
 	size   int
 	passed int
+
+	unproven int // bytes in memory, which a stranger's runs must not exhaust
 }
 
 func (i *importer) run() error {
@@ -236,17 +257,14 @@ func (i *importer) noteList() error {
 
 // noteCaughtUp tells the store if it now holds all that the exporter did.
 func (i *importer) noteCaughtUp() error {
-	maker, err := i.store.Admission(i.ctx, i.done.From)
-	if err = errors.Join(err, i.load()); err != nil || maker == sqlite.AdmissionPartial || i.taken != nil {
+	counts, err := standsForAll(i.ctx, i.store, i.done.From)
+	if err = errors.Join(err, i.load()); err != nil || !counts || i.taken != nil {
 		return err
 	}
 	for _, theirs := range i.done.Held {
 		if _, cut := i.cuts[theirs.Device]; !cut && i.heads[theirs.Device].Seq < theirs.Seq {
 			return nil
 		}
-	}
-	if i.done.From == oplog.DeviceID(i.store.Device()) {
-		return nil
 	}
 	return i.store.CaughtUp(i.ctx)
 }
@@ -320,6 +338,12 @@ func (i *importer) entries() error {
 		}
 		i.runs = append(i.runs, run)
 		i.size += len(frame) / len(runs)
+		for _, record := range run.Records {
+			i.unproven += len(record.Body) + len(record.Private) + recordOverhead
+		}
+	}
+	if i.isFromStranger && i.unproven > maxEnvelope {
+		return errTorn
 	}
 	if i.size < appendSize {
 		return nil
@@ -327,7 +351,11 @@ func (i *importer) entries() error {
 	return i.flush()
 }
 
-func (i *importer) skips(run *oplog.Run) bool { return i.only != nil && !i.only(run.Device) }
+// skips leaves this computer's own log until its writer is known, because only then can it give way instead of forking.
+func (i *importer) skips(run *oplog.Run) bool {
+	return i.only != nil && !i.only(run.Device) || i.ownOnly && i.heads[run.Device].Seq == 0 ||
+		i.isFromStranger && run.Device == oplog.DeviceID(i.store.Device())
+}
 
 // known reports whether a run adds no entries. If it holds another history, the fork proof is stored.
 func (i *importer) known(run *oplog.Run) (bool, error) {
@@ -425,7 +453,7 @@ func (i *importer) fork() error {
 		}
 		pair[n] = runs[0]
 	}
-	if err := i.load(); err != nil || i.skips(pair[0]) {
+	if err := i.load(); err != nil || i.skips(pair[0]) || i.isFromStranger {
 		return err
 	}
 	found, err := i.storeFork(pair[0], pair[1])

@@ -6,8 +6,6 @@ import (
 	"context"
 	"encoding/binary"
 	"errors"
-	"maps"
-	"slices"
 	"time"
 
 	"settle.example/settle/app/replication/folder"
@@ -21,11 +19,11 @@ import (
 // the others. The network, the shared folder and transfer files all carry these 2.
 
 // addList makes the bundle a partial computer's. Without isWhole the list is empty, for a source that she does not know.
-func (e *exporter) addList(isWhole bool) (err error) {
+func (e *exporter) addList(isWhole bool) error {
 	held := excerpt.List{System: e.contents.System, From: e.contents.From, Made: time.Now().UnixNano()}
 	if isWhole {
 		held.Whole, held.Photos = e.contents.Held, e.contents.Shown
-		if held.Loose, held.Owed, err = e.store.LooseEntries(e.ctx); err != nil {
+		if err := e.store.FillList(e.ctx, &held); err != nil {
 			return err
 		}
 	}
@@ -56,6 +54,9 @@ func envelopeFor(ctx context.Context, store *sqlite.Store, reader oplog.Place, h
 		return nil, sqlite.ErrNoSource
 	}
 	signed, err := answer.Excerpt.Sign(key)
+	if errors.Is(err, excerpt.ErrTooLarge) {
+		return nil, folder.ErrTooLarge
+	}
 	e := &exporter{ctx: ctx, store: store, o: o, answer: &answer, ranges: answer.Ranges, attached: sizedItem(itemExcerpt, signed)}
 	if !o.NoPhotos {
 		e.photos = answer.Photos
@@ -78,32 +79,28 @@ func (e *exporter) unfinished() ([]byte, error) {
 	var plain bytes.Buffer
 	e.w = bufio.NewWriter(&plain)
 	err := errors.Join(e.body(), e.w.Flush())
-	if plain.Len() > maxEnvelope-1<<20 {
-		return nil, errTooMuch
+	if plain.Len() > maxEnvelope-2<<20 {
+		return nil, folder.ErrTooLarge
 	}
 	return plain.Bytes(), err
 }
 
-// envelopes answers every partial computer's last list. There are none if this computer cannot be a source yet.
-func envelopes(ctx context.Context, store *sqlite.Store, to sqlite.Recipients, o Exporting) (all []folder.Envelope, _ error) {
+// paddedEnvelope answers a partial computer's last list. It is nil if this computer cannot be a source yet, or if the
+// answer is too large, which must not stop everyone else's. A file for that computer alone reports the problem.
+func paddedEnvelope(ctx context.Context, store *sqlite.Store, reader oplog.DeviceID, o Exporting) (plain []byte, _ error) {
 	o.Progress = nil
-	for _, device := range slices.SortedFunc(maps.Keys(to.Partial), oplog.DeviceID.Compare) {
-		e, err := envelopeFor(ctx, store, oplog.Place{Device: device}, nil, o)
-		if errors.Is(err, sqlite.ErrNoSource) {
-			return nil, nil
-		}
-		if err != nil {
-			return nil, err
-		}
-		plain, err := e.unfinished()
-		if err != nil {
-			return nil, err
-		}
-		const itemStart = 1 + 4
-		padding := folder.PaddedEnvelope(len(plain)+itemStart+1) - len(plain) - itemStart - 1
-		all = append(all, folder.Envelope{For: device, Plain: append(append(plain, sizedItem(itemPadding, make([]byte, padding))...), itemEnd)})
+	e, err := envelopeFor(ctx, store, oplog.Place{Device: reader}, nil, o)
+	if err == nil {
+		plain, err = e.unfinished()
 	}
-	return all, nil
+	switch {
+	case errors.Is(err, sqlite.ErrNoSource), errors.Is(err, folder.ErrTooLarge):
+		return nil, nil
+	case err != nil:
+		return nil, err
+	}
+	size := len(plain) + len(sizedItem(itemPadding, nil)) + 1
+	return append(append(plain, sizedItem(itemPadding, make([]byte, folder.PaddedEnvelope(size)-size))...), itemEnd), nil
 }
 
 // list reads a partial computer's list.
@@ -128,9 +125,6 @@ func (i *importer) excerpt() (err error) {
 	x, err := excerpt.ReadExcerpt(signed)
 	if err != nil || x.From != i.done.From || i.refusesExcerpt {
 		return errTorn
-	}
-	if i.only != nil {
-		return nil
 	}
 	err = i.storeRuns(func(runs []*oplog.Run) (sqlite.Appended, error) { return i.store.TakeExcerpt(i.ctx, x, runs...) })
 	if err == nil {

@@ -3,46 +3,53 @@ package replication
 import (
 	"bufio"
 	"bytes"
-	"encoding/binary"
 	"errors"
 	"io"
 	"maps"
 	"math/rand/v2"
 	"slices"
 
-	"settle.example/settle/app/replication/folder"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/sync/identity"
+	"settle.example/settle/sync/oplog"
 )
 
 // A file for members of both kinds has several bundles, each encrypted again: an envelope for each partial computer, and
 // last the one for full computers. Every member can open the outer layer, so an earlier version says that it is too old.
 const (
 	partsVersion = 3
+	itemEnvelope = 'V' // a length and an encrypted bundle
 	maxEnvelope  = 64 << 20
 )
 
-// encryptParts returns a writer for the full computers' bundle.
-func encryptParts(out io.Writer, to sqlite.Recipients, envelopes []folder.Envelope) (io.WriteCloser, error) {
+// encryptParts returns a writer for the full computers' bundle. envelope returns nil for a computer that gets none.
+func encryptParts(out io.Writer, to sqlite.Recipients, envelope func(oplog.DeviceID) ([]byte, error)) (io.WriteCloser, error) {
 	if len(to.Partial) == 0 {
 		return identity.EncryptFile(out, to.Full)
 	}
+	readers := slices.Collect(maps.Keys(to.Partial))
+	rand.Shuffle(len(readers), func(i, j int) { readers[i], readers[j] = readers[j], readers[i] })
 	outer, err := identity.EncryptFile(out, slices.AppendSeq(slices.Clone(to.Full), maps.Values(to.Partial)))
 	if err != nil {
 		return nil, err
 	}
-	envelopes = slices.DeleteFunc(slices.Clone(envelopes), func(e folder.Envelope) bool { return to.Partial[e.For] == identity.Recipient{} })
-	if _, err := outer.Write(binary.BigEndian.AppendUint32([]byte(firstLine(partsVersion)), uint32(len(envelopes)))); err != nil {
+	if _, err := io.WriteString(outer, firstLine(partsVersion)); err != nil {
 		return nil, err
 	}
-	for _, i := range rand.Perm(len(envelopes)) {
-		part, err := identity.EncryptBytes(envelopes[i].Plain, to.Partial[envelopes[i].For])
+	for _, reader := range readers {
+		part, err := envelope(reader)
+		if err == nil && part != nil {
+			part, err = identity.EncryptBytes(part, to.Partial[reader])
+		}
+		if err == nil && part != nil {
+			_, err = outer.Write(sizedItem(itemEnvelope, part))
+		}
 		if err != nil {
 			return nil, err
 		}
-		if _, err := outer.Write(append(binary.BigEndian.AppendUint32(nil, uint32(len(part))), part...)); err != nil {
-			return nil, err
-		}
+	}
+	if _, err := outer.Write([]byte{itemEnd}); err != nil {
+		return nil, err
 	}
 	inner, err := identity.EncryptFile(outer, to.Full)
 	return nestedWriter{inner, outer}, err
@@ -55,7 +62,8 @@ type nestedWriter struct {
 
 func (w nestedWriter) Close() error { return errors.Join(w.WriteCloser.Close(), w.outer.Close()) }
 
-// decryptBundle returns the bundle in a file that is for these keys. It fails as identity.DecryptFile does.
+// decryptBundle returns the bundle in a file that is for these keys, of which the first is the present one. It fails
+// as identity.DecryptFile does.
 func decryptBundle(in io.Reader, keys []identity.Key) (*bufio.Reader, error) {
 	const buffer = 64 << 10
 	plain, err := identity.DecryptFile(in, keys...)
@@ -68,21 +76,29 @@ func decryptBundle(in io.Reader, keys []identity.Key) (*bufio.Reader, error) {
 	}
 	f := fields{r: r}
 	f.fill(make([]byte, len(firstLine(partsVersion))))
-	count := f.u32()
-	for range min(count, identity.MaxReaders) {
+	var forFormerKey io.Reader // the file may also have one for the present key
+	for range identity.MaxReaders + 1 {
+		switch kind, err := r.ReadByte(); {
+		case err == nil && kind == itemEnd:
+			if plain, err = identity.DecryptFile(r, keys...); errors.Is(err, identity.ErrNotForYou) && forFormerKey != nil {
+				plain, err = forFormerKey, nil
+			}
+			return bufio.NewReaderSize(plain, buffer), tornPart(err)
+		case err != nil || kind != itemEnvelope:
+			return nil, errTorn
+		}
 		part := f.sized(maxEnvelope)
 		if f.err != nil {
-			break
+			return nil, errTorn
 		}
-		if plain, err = identity.DecryptFile(bytes.NewReader(part), keys...); !errors.Is(err, identity.ErrNotForYou) {
+		if plain, err = identity.DecryptFile(bytes.NewReader(part), keys[0]); !errors.Is(err, identity.ErrNotForYou) {
 			return bufio.NewReaderSize(plain, buffer), tornPart(err)
 		}
+		if plain, err = identity.DecryptFile(bytes.NewReader(part), keys[1:]...); err == nil {
+			forFormerKey = plain
+		}
 	}
-	if f.err != nil || count > identity.MaxReaders {
-		return nil, errTorn
-	}
-	plain, err = identity.DecryptFile(r, keys...)
-	return bufio.NewReaderSize(plain, buffer), tornPart(err)
+	return nil, errTorn
 }
 
 func tornPart(err error) error {

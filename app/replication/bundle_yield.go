@@ -14,6 +14,9 @@ import (
 // maxOtherHistory bounds the bytes of the local log's other history that giveWay reads. The import reads the rest.
 const maxOtherHistory = 64 << 20
 
+// recordOverhead is about what an entry takes in memory besides its bytes.
+const recordOverhead = 64
+
 // giveWay lets the local log give way if the bundle holds another history of it, and reports whether it did. It runs
 // before the import, since other devices' entries depend on that history.
 func giveWay(ctx context.Context, store *sqlite.Store, r *bufio.Reader, c Contents) (bool, error) {
@@ -43,7 +46,7 @@ func giveWay(ctx context.Context, store *sqlite.Store, r *bufio.Reader, c Conten
 			}
 			theirs = append(theirs, run)
 			for _, record := range run.Records {
-				size += len(record.Body) + len(record.Private) + 64
+				size += len(record.Body) + len(record.Private) + recordOverhead
 			}
 		}
 	}

@@ -70,9 +70,9 @@ func (t transfer) Recipients(ctx context.Context) (sqlite.Recipients, error) {
 	return to, cmp.Or(err, checkCount(to))
 }
 
-func (transfer) Seal(plain []byte, to sqlite.Recipients, envelopes []folder.Envelope) ([]byte, error) {
+func (transfer) Seal(plain []byte, to sqlite.Recipients, envelopes map[oplog.DeviceID][]byte) ([]byte, error) {
 	var file bytes.Buffer
-	w, err := encryptParts(&file, to, envelopes)
+	w, err := encryptParts(&file, to, func(reader oplog.DeviceID) ([]byte, error) { return envelopes[reader], nil })
 	if err != nil {
 		return nil, err
 	}
@@ -120,7 +120,7 @@ func (transfer) ReadHeader(file []byte) (folder.Header, error) {
 }
 
 func (t transfer) Import(ctx context.Context, file []byte, from func(oplog.DeviceID) bool) error {
-	i := importer{ctx: ctx, store: t.store, only: from, noReceipt: true}
+	i := importer{ctx: ctx, store: t.store, only: from, noReceipt: true, refusesExcerpt: true}
 	err := i.takeBytes(file)
 	switch {
 	case errors.Is(err, errTorn):
@@ -129,6 +129,15 @@ func (t transfer) Import(ctx context.Context, file []byte, from func(oplog.Devic
 		return err
 	}
 	return i.noteList()
+}
+
+func (t transfer) ImportEnvelope(ctx context.Context, file []byte, isKnown bool) error {
+	i := importer{ctx: ctx, store: t.store, noReceipt: true, isFromStranger: !isKnown}
+	err := i.takeBytes(file)
+	if errors.Is(err, errTorn) || err == nil && i.taken == nil {
+		return folder.ErrDamaged
+	}
+	return err
 }
 
 func (t transfer) Receipt(ctx context.Context, h folder.Header, hasList bool) error {

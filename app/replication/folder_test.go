@@ -7,6 +7,7 @@ import (
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/marketplace/today"
+	"settle.example/settle/sync/oplog"
 )
 
 func TestAServiceBridgesTheNetworkAndTheFolder(t *testing.T) {
@@ -31,7 +32,8 @@ func TestAServiceBridgesTheNetworkAndTheFolder(t *testing.T) {
 	once(t, byNetwork)
 	stop(t, service) // and writes on closing
 	pass()
-	equal(t, byFolder, byNetwork)
+	equal(t, byFolder, bridge)
+	expect.Equal(t, sure(byFolder.Vector(t.Context()))[oplog.DeviceID(byNetwork.Device())], sure(byNetwork.Length(t.Context())))
 }
 
 func TestSharingByHandIsRecognisedAfterAnUpgrade(t *testing.T) {

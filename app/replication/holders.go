@@ -53,14 +53,14 @@ func (s *Status) mergeHolders(said []Holder, member func(oplog.DeviceID) bool) {
 	}
 }
 
-// hasOtherFull reports whether the system has a full computer besides this one.
-func hasOtherFull(standings map[oplog.DeviceID]sqlite.Admission, self oplog.DeviceID) bool {
-	for id, is := range standings {
-		if is == sqlite.AdmissionMember && id != self {
-			return true
-		}
+// standsForAll reports whether another computer's file can show that this one's work is shared, or that it has caught up.
+// See admission.counts.
+func standsForAll(ctx context.Context, store *sqlite.Store, other oplog.DeviceID) (bool, error) {
+	is, err := store.Admission(ctx, other)
+	if err != nil || is != sqlite.AdmissionPartial {
+		return other != oplog.DeviceID(store.Device()), err
 	}
-	return false
+	return store.IsOnlyFull(ctx)
 }
 
 // bundledSetting stores the confirmations that came in bundles.
@@ -100,9 +100,8 @@ func recordHolder(ctx context.Context, store *sqlite.Store, c *Contents, hasList
 		return err
 	}
 	self := oplog.DeviceID(store.Device())
-	standings, err := store.Standings(ctx)
 	held := c.head(self)
-	if err != nil || held.Seq == 0 || c.From == self || standings[c.From] == sqlite.AdmissionPartial && hasOtherFull(standings, self) {
+	if counts, err := standsForAll(ctx, store, c.From); err != nil || !counts || held.Seq == 0 {
 		return err
 	}
 	if err := recordPhotos(ctx, store, c); err != nil {

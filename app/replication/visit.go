@@ -20,7 +20,7 @@ type visits struct{ store *sqlite.Store }
 // Bounds of one request. The next takes the rest.
 const (
 	maxRequestEntries = 10_000
-	maxRequestPhotos  = 4
+	maxRequestPhotos  = 8
 )
 
 var errNotAsExpected = errors.New("the other computer sent the wrong kind of bundle")
@@ -30,8 +30,9 @@ func (v visits) Ask(ctx context.Context, source oplog.DeviceID, isKnown bool, sw
 	self := v.store.Device()
 	var last *importer
 	var sent *exporter
+	offered := map[core.BlobID]bool{} // the source may have no use for a photo, which must not hold up the rest
 	for range gossip.MaxRequests {
-		e, err := v.request(ctx, last, isKnown)
+		e, err := v.request(ctx, last, isKnown, offered)
 		if err != nil {
 			return gossip.Visited{}, err
 		}
@@ -67,7 +68,7 @@ func (v visits) Ask(ctx context.Context, source oplog.DeviceID, isKnown bool, sw
 func (i Imported) isOld() bool { return i.New+i.NewPhotos+i.NewParts+i.Forks == 0 }
 
 // request plans her list, and whatever the last answer showed the source to lack.
-func (v visits) request(ctx context.Context, last *importer, isKnown bool) (*exporter, error) {
+func (v visits) request(ctx context.Context, last *importer, isKnown bool, offered map[core.BlobID]bool) (*exporter, error) {
 	e := &exporter{ctx: ctx, store: v.store, isPartial: true, isWhole: isKnown}
 	if last != nil {
 		e.o.Since, e.wants = &last.done.Contents, last.taken.Wants
@@ -92,7 +93,11 @@ func (v visits) request(ctx context.Context, last *importer, isKnown bool) (*exp
 	if last == nil || e.isWithheld || len(last.taken.Whole) == 0 {
 		e.ranges, e.photos = nil, nil
 	}
+	e.photos = slices.DeleteFunc(e.photos, func(id core.BlobID) bool { return offered[id] })
 	e.ranges, e.photos = firstEntries(e.ranges, maxRequestEntries), e.photos[:min(len(e.photos), maxRequestPhotos)]
+	for _, id := range e.photos {
+		offered[id] = true
+	}
 	return e, e.addList(isKnown)
 }
 
@@ -109,7 +114,7 @@ func firstEntries(ranges []oplog.Range, most uint64) []oplog.Range {
 
 // repeats reports whether a request would only send again what the source has not taken.
 func (e *exporter) repeats(sent *exporter) bool {
-	return slices.Equal(e.ranges, sent.ranges) && slices.Equal(e.photos, sent.photos) && e.isWithheld == sent.isWithheld
+	return slices.Equal(e.ranges, sent.ranges) && len(e.photos) == 0 && e.isWithheld == sent.isWithheld
 }
 
 func (v visits) visited(ctx context.Context, receipt *Contents, isInStep bool) (gossip.Visited, error) {

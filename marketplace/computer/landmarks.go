@@ -14,5 +14,6 @@ type Landmarks struct {
 	Demoted       []core.ID    // members who have lost their last full role; that counts as a removal
 	RemovedItself bool         // this computer did, so it must still pass that on
 	LastSaved     core.Instant // the time of this computer's last entry; zero in a practice system, whose time may be set
+	IsOnlyFull    bool         // no other computer holds whole logs
 	Erased        int          // entries whose details have been erased
 }

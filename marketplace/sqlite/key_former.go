@@ -8,6 +8,7 @@ import (
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/today"
 	"settle.example/settle/sync/identity"
+	"settle.example/settle/sync/oplog"
 )
 
 // settingFormer lists the folder's former keys. This device reads whatever those of the same person could.
@@ -127,15 +128,25 @@ func (a *asking) lostKeepers(ctx context.Context) (keepers []core.DeviceID, _ er
 	return keepers, err
 }
 
+// settingNotHers lists the folder's former keys that were another member's. A partial computer cannot tell for itself.
+const settingNotHers = "copy.not-hers"
+
 // rejoined returns what somebody still has to do after this folder's data file was replaced.
 func (a *asking) rejoined(ctx context.Context) (r today.Rejoined, _ error) {
 	note, err := readNote[[]formerKey](ctx, a, settingFormer)
 	if err != nil || a.me.Person.IsZero() {
 		return r, err
 	}
+	notHers, err := readNote[[]oplog.DeviceID](ctx, a, settingNotHers)
+	if err != nil {
+		return r, err
+	}
 	same := false
 	for _, k := range note.What {
 		d := a.sys.Devices[k.Device]
+		if d == nil && k.Lost && slices.Contains(notHers.What, k.Device) {
+			r.Stranger = k.Device
+		}
 		if d == nil || !k.Lost {
 			continue
 		}

@@ -83,6 +83,9 @@ func (w *logWriter) heldStatements(ctx context.Context) ([]sealedDraft, error) {
 		},
 		News: func(dated core.Ref) bool { return slices.Contains(w.t.dated, dated) },
 	})
+	if admissionOf(w.t.sys, w.actor.Device) == AdmissionPartial { // every host would get her answer, and so her name
+		drafts = slices.DeleteFunc(drafts, func(d core.Draft) bool { return !w.t.isOwn(d.Fact.(*core.LogHeld).Device) })
+	}
 	all := make([]sealedDraft, len(drafts))
 	for i, d := range drafts {
 		all[i].draft = d

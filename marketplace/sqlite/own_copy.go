@@ -187,3 +187,9 @@ func (w *logWriter) noteActed(ctx context.Context) error {
 	}
 	return w.t.writeNote(ctx, settingActed, oplog.Place{Device: oplog.DeviceID(w.actor.Device), Seq: w.log.tip.Seq})
 }
+
+// IsPartial reports whether this data folder lacks other people's records.
+func (s *Store) IsPartial(ctx context.Context) (bool, error) {
+	m, err := get(ctx, s.readers.look, func(q querier) (meta, error) { return readMeta(ctx, q) })
+	return m.partial, err
+}

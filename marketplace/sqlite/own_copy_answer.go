@@ -108,6 +108,11 @@ func (c *chooser) answer(reader oplog.Place, held *excerpt.List) (Answer, error)
 	for at, item := range excerpt.Items(held.Loose) {
 		n.listed[refOf(at)] = item
 	}
+	for _, key := range held.Former {
+		if owner := c.owners.of[core.DeviceID(key)]; !owner.IsZero() && owner != c.reader {
+			n.Excerpt.NotHers = append(n.Excerpt.NotHers, key)
+		}
+	}
 	for _, step := range []func() error{n.compareLogs, n.addOwnLogs, n.comparePhotos, n.addChosen, n.addUnchosen, n.addReached} {
 		if err == nil {
 			err = step()
@@ -162,7 +167,8 @@ func (n *answering) compareLogs() error {
 		if isForked && ours.Seq < theirs.Seq { // so that she stops sending the rest
 			ours = theirs
 		}
-		if ours.Seq > 0 && !n.isHers(device) {
+		isShown := ours == theirs || n.everHeld(n.owners.of[device], core.FullRoles) // another host's head would date her work
+		if ours.Seq > 0 && isShown && !n.isHers(device) {
 			n.Held = append(n.Held, ours)
 		}
 	}
@@ -226,7 +232,7 @@ func (n *answering) addOwnParts(device core.DeviceID) error {
 			switch ref := (core.Ref{Device: device, Seq: seqOfRow(row)}); {
 			case !isOwed:
 				n.addErased(ref)
-			case len(n.Excerpt.Wants) < excerpt.MaxOwed:
+			case len(n.Excerpt.Wants) < excerpt.MaxFew:
 				n.Excerpt.Wants = append(n.Excerpt.Wants, placeOf(ref))
 			}
 			return err
@@ -264,6 +270,9 @@ func (n *answering) comparePhotos() error {
 	}
 	rooms := slices.AppendSeq(slices.Collect(maps.Keys(n.mine)), maps.Keys(n.listings))
 	room := maxAnswerPhotos
+	if len(n.list.Whole) == 0 { // she has sent no list, and probably added them herself
+		return nil
+	}
 	return n.each(n.ctx, `SELECT DISTINCT b.id, length(b.bytes) FROM json_each(?) j CROSS JOIN aggregate g ON g.subject = unhex(j.value)
 		CROSS JOIN photo p ON p.room = g.id CROSS JOIN blob b ON b.id = p.blob ORDER BY 1`, []any{list(rooms)}, func(scan scanner) error {
 		var id core.BlobID
@@ -272,6 +281,8 @@ func (n *answering) comparePhotos() error {
 		short := binary.BigEndian.Uint64(id[:])
 		if _, isHeld := slices.BinarySearch(n.list.Photos, short); !isHeld && size <= room {
 			n.Photos, n.News, room = append(n.Photos, id), append(n.News, short), room-size
+			at, _ := slices.BinarySearch(n.Shown, short)
+			n.Shown = slices.Insert(n.Shown, at, short)
 		}
 		return err
 	})
@@ -328,20 +339,16 @@ func (n *answering) addEntry(e *bodiedEntry, isErased bool) (err error) {
 	return err
 }
 
-// addUnchosen marks the rest of her list to be dropped. An entry that is not here may be newer than this computer's
-// records, unless its log has ended.
+// addUnchosen marks the rest of her list to be dropped.
 func (n *answering) addUnchosen() error {
 	for at, listed := range excerpt.Items(n.list.Loose) {
 		ref := refOf(at)
 		if n.chosen[ref] != nil {
 			continue
 		}
-		head, isForked, err := n.headUpTo(ref.Device, ref.Seq)
-		if err != nil {
+		if mayCome, err := n.mayCome(ref); err != nil {
 			return err
-		}
-		hasEnded := isForked || admissionOf(n.sys, ref.Device) == AdmissionRevoked || head.Seq < ref.Seq && n.isReplaced(ref.Device)
-		if head.Seq < ref.Seq && !hasEnded {
+		} else if mayCome {
 			n.Excerpt.Complete = false
 		}
 		if _, state, err := n.partOf(ref); err != nil {
@@ -359,11 +366,32 @@ func (n *answering) addUnchosen() error {
 	return nil
 }
 
-func (n *answering) isReplaced(device core.DeviceID) bool {
-	return slices.ContainsFunc(n.owners.devices[n.owners.of[device]], func(other core.DeviceID) bool {
-		d := n.sys.Devices[other]
-		return d != nil && d.Of == device
-	})
+// lastEntriesTake is how long a replaced or removed key's last entries may take to come from another full computer.
+const lastEntriesTake = 7 * day
+
+// mayCome reports whether an entry on her list is one that this computer has yet to receive. It is false for a stranger's,
+// or she could find out when another host writes by listing entries that she does not have.
+func (n *answering) mayCome(ref core.Ref) (bool, error) {
+	owner := n.owners.of[ref.Device]
+	if !owner.IsZero() && !n.members[owner] {
+		return false, nil
+	}
+	var cut, successorJoined uint64
+	var isHere, isForked bool
+	_, err := one(n.ctx, n, `SELECT d.seq >= ?2, f.at IS NOT NULL, f.at,
+			(SELECT (e.clock >> 16) / 1000 FROM device s CROSS JOIN entry e ON e.id = s.id << 40 | 1 WHERE s.key = ?3)
+		FROM device d LEFT JOIN fork f ON f.device = d.id WHERE d.key = ?1`,
+		[]any{ref.Device, ref.Seq, n.owners.successors[ref.Device]}, &isHere, &isForked, &cut, &successorJoined)
+	if standing, _ := n.sys.StandingOf(ref); err != nil || isHere || isForked && ref.Seq > cut || standing == core.StandingRevoked {
+		return false, err
+	}
+	ended := core.Instant(successorJoined)
+	for _, r := range n.sys.Removals() {
+		if r.Device == ref.Device {
+			ended = r.At
+		}
+	}
+	return ended.IsZero() || !n.isOnlyFull() && n.now < ended+lastEntriesTake, nil
 }
 
 func (n *answering) addReached() error {

@@ -161,7 +161,7 @@ func (t *tx) deleteEntries(ctx context.Context, rows []int64) error {
 
 // loosen turns what is left of other people's logs into loose entries, and deletes all else that came with those logs.
 func (t *tx) loosen(ctx context.Context, ownLogs []int64) error {
-	const others = " NOT IN (SELECT value FROM json_each(?))"
+	const others = " NOT IN (SELECT value FROM json_each(?1))"
 	clear(t.logs)
 	clear(t.received)
 	for _, table := range []string{"head", "fork", "taken", "came"} {

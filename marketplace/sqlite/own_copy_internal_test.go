@@ -8,6 +8,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite/db"
@@ -100,3 +101,22 @@ func StateOf(ctx context.Context, s *Store, record core.ID) (state []byte, err e
 	return state, err
 }
 
+// ReadersIn describes all that decides who can read a computer's seals.
+func ReadersIn(ctx context.Context, s *Store) (string, error) {
+	return get(ctx, s.askEvenIfRemoved, func(a *asking) (string, error) {
+		var lines []string
+		for id, d := range a.sys.Devices {
+			actor, isMember := a.sys.ActorOf(id)
+			lines = append(lines, fmt.Sprintln("computer", actor, isMember, d.Recipient))
+		}
+		for _, ring := range a.sys.Rings {
+			lines = append(lines, fmt.Sprintln("ring", ring))
+		}
+		named, err := entriesWhere(ctx, a.querier, "id IN (SELECT entry FROM statement WHERE kind = ?)", core.GuardianNamed{}.Kind())
+		for _, e := range named {
+			lines = append(lines, fmt.Sprintln("guardian", e.entry.Fact))
+		}
+		slices.Sort(lines)
+		return strings.Join(lines, ""), err
+	})
+}

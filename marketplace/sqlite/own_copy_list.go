@@ -2,6 +2,7 @@ package sqlite
 
 import (
 	"context"
+	"errors"
 	"time"
 
 	"settle.example/settle/marketplace/core"
@@ -12,18 +13,24 @@ import (
 // looseEntries selects the entries e that are held without their logs d: those beyond its head.
 const looseEntries = " FROM device d CROSS JOIN entry e ON e.id > (d.id << 40 | d.seq) AND e.id < (d.id + 1) << 40"
 
-// LooseEntries returns the entries that this computer holds singly, and the private parts that it lacks in whole logs.
-// They are for an [excerpt.List].
-func (s *Store) LooseEntries(ctx context.Context) (loose []excerpt.Log, owed []oplog.Place, _ error) {
-	err := s.readers.look(ctx, func(q querier) error {
+// FillList adds to a list the entries that this computer holds singly, the private parts that it lacks in whole logs, and
+// its lost keys.
+func (s *Store) FillList(ctx context.Context, held *excerpt.List) error {
+	return s.readers.look(ctx, func(q querier) error {
 		m, err := readMeta(ctx, q)
-		if err != nil || !m.partial {
+		former, failed := readNote[[]formerKey](ctx, q, settingFormer)
+		for _, k := range former.What {
+			if k.Lost && len(held.Former) < excerpt.MaxFew {
+				held.Former = append(held.Former, k.Device)
+			}
+		}
+		if err = errors.Join(err, failed); err != nil || !m.partial {
 			return err
 		}
 		const isOwed = "p.state = {part: owed} AND (p.delete_after IS NULL OR p.delete_after >= ?1)"
 		today := oplog.DayOf(s.now())
-		owed, err = collect(ctx, q, `SELECT d.key, p.entry - (d.id << 40) FROM part p CROSS JOIN device d ON d.id = p.entry >> 40
-			WHERE `+isOwed+` AND p.entry <= (d.id << 40 | d.seq) ORDER BY p.entry DESC LIMIT ?2`, []any{today, excerpt.MaxOwed},
+		held.Owed, err = collect(ctx, q, `SELECT d.key, p.entry - (d.id << 40) FROM part p CROSS JOIN device d ON d.id = p.entry >> 40
+			WHERE `+isOwed+` AND p.entry <= (d.id << 40 | d.seq) ORDER BY p.entry DESC LIMIT ?2`, []any{today, excerpt.MaxFew},
 			func(at *oplog.Place) []any { return []any{&at.Device, &at.Seq} })
 		if err != nil {
 			return err
@@ -37,11 +44,10 @@ func (s *Store) LooseEntries(ctx context.Context) (loose []excerpt.Log, owed []o
 			var state oplog.PrivateState
 			err := scan(&at.Device, &row, &body, &state)
 			at.Seq = seqOfRow(row)
-			loose = excerpt.Add(loose, at.Device, excerpt.Item{Seq: at.Seq, Sum: shortSum(m.system, at, body), State: state})
+			held.Loose = excerpt.Add(held.Loose, at.Device, excerpt.Item{Seq: at.Seq, Sum: shortSum(m.system, at, body), State: state})
 			return err
 		})
 	})
-	return loose, owed, err
 }
 
 // NoteList keeps a member's signed list, so that later files can answer it. It ignores one that is older than the last,

@@ -11,10 +11,12 @@ import (
 
 // owners says whose each computer is. It includes removed ones, and any that share an invitation.
 type owners struct {
-	members  int64 // see meta.members
-	of       map[core.DeviceID]core.ID
-	devices  map[core.ID][]core.DeviceID
-	everFull []core.ID // who has ever had a full role
+	members    int64 // see meta.members
+	of         map[core.DeviceID]core.ID
+	devices    map[core.ID][]core.DeviceID
+	everFull   []core.ID       // who has ever had a full role
+	full       []core.DeviceID // the current keys of those who have one now
+	successors map[core.DeviceID]core.DeviceID
 }
 
 // owners is cached, because a source would otherwise read every member for each answer.
@@ -30,7 +32,7 @@ func (a *asking) owners() *owners {
 }
 
 func ownersIn(sys *core.System) *owners {
-	o := &owners{of: map[core.DeviceID]core.ID{}, devices: map[core.ID][]core.DeviceID{}}
+	o := &owners{of: map[core.DeviceID]core.ID{}, devices: map[core.ID][]core.DeviceID{}, successors: map[core.DeviceID]core.DeviceID{}}
 	for _, i := range sys.Invitations {
 		for _, device := range i.Uses {
 			o.of[device] = i.Person
@@ -40,14 +42,20 @@ func ownersIn(sys *core.System) *owners {
 		o.of[d.ID] = d.Person
 	}
 	for id, d := range sys.Devices {
-		o.of[id] = d.Person
+		o.of[id], o.successors[d.Of] = d.Person, id
 	}
 	for device, person := range o.of {
 		o.devices[person] = append(o.devices[person], device)
 	}
 	for id, p := range sys.Persons {
-		if p.EverHeld(core.FullRoles) {
-			o.everFull = append(o.everFull, id)
+		if !p.EverHeld(core.FullRoles) {
+			continue
+		}
+		o.everFull = append(o.everFull, id)
+		for _, device := range o.devices[id] {
+			if admissionOf(sys, device) == AdmissionMember && o.successors[device].IsZero() {
+				o.full = append(o.full, device)
+			}
 		}
 	}
 	return o

@@ -85,7 +85,7 @@ func (k *taking) take() error {
 	if err != nil {
 		return err
 	}
-	if k.added, k.sys, err = t.believe(k.ctx, offered, signers); err != nil {
+	if k.added, k.sys, err = t.believe(k.ctx, offered, signers, core.DeviceID(k.x.From)); err != nil {
 		return err
 	}
 	if k.source, _ = k.sys.ActorOf(core.DeviceID(k.x.From)); !k.source.Roles.Has(core.FullRoles) {
@@ -100,6 +100,11 @@ func (k *taking) take() error {
 	if !t.meta.partial {
 		t.meta.partial = true
 		if err := errors.Join(t.set(k.ctx, settingPartial, "yes"), t.oweAllDuties(k.ctx)); err != nil {
+			return err
+		}
+	}
+	if len(k.x.NotHers) > 0 {
+		if err := t.writeNote(k.ctx, settingNotHers, k.x.NotHers); err != nil {
 			return err
 		}
 	}
@@ -135,7 +140,7 @@ func (k *taking) compare() (offered []*looseEntry, signers map[oplog.Hash][]core
 			continue
 		}
 		e, err := decodeLoose(k.x.System, at, item)
-		if err != nil || e.entry.Ref.Device == k.t.meta.self {
+		if err != nil || e.entry.Ref.Device == k.t.meta.self || e.aggregate == core.AggregateErasure { // see erase
 			return nil, nil, ErrUntrusted
 		}
 		if sent = append(sent, e); isSame {
@@ -217,15 +222,30 @@ func (k *taking) erase() error {
 		if !isHere {
 			continue
 		}
-		fields, err := k.openLetter(&e)
-		if err != nil {
+		if isConcern, err := k.mayBeConcern(&e); err != nil {
 			return err
-		}
-		if kind := fields[core.FieldLetterKind]; kind == "" || kind == members.LetterMessage {
+		} else if !isConcern {
 			due.Refs = append(due.Refs, e.entry.Ref)
 		}
 	}
 	return k.t.erase(k.ctx, &due, k.t.now)
+}
+
+// mayBeConcern is true of any letter that is not known to be a message. Concerns have keys of their own.
+func (k *taking) mayBeConcern(e *storedEntry) (bool, error) {
+	if e.aggregate != core.AggregateLetter {
+		return false, nil
+	}
+	fields, err := k.openLetter(e)
+	if err != nil || fields[core.FieldLetterKind] == members.LetterMessage {
+		return false, err
+	}
+	// A source can invent an announcement, but not within a whole log.
+	author := k.sys.Devices[e.entry.Ref.Device]
+	mayWriteOne := author == nil || k.t.isOwn(author.ID) || k.sys.Persons[author.Person].EverHeld(core.RoleGuardian)
+	isAnnounced, err := one(k.ctx, k.t, `SELECT 1 FROM message m CROSS JOIN entry e ON e.aggregate = m.statement CROSS JOIN device d ON d.id = e.id >> 40
+		WHERE m.letter_entry = ? AND (e.id <= (d.id << 40 | d.seq) OR NOT ?)`, []any{e.row, mayWriteOne}, nil)
+	return !isAnnounced, err
 }
 
 // openLetter returns nothing for another kind of entry, or a letter that is not for her.

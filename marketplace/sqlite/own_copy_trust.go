@@ -49,7 +49,9 @@ func signersIn(system oplog.Hash, entries []*looseEntry) map[oplog.Hash][]core.D
 
 // believe returns those of some new entries that may be stored, and the system as it will then be. She believes an entry's
 // author, her inviter, or a registrar or coordinator whom she already believes in.
-func (t *tx) believe(ctx context.Context, offered []*looseEntry, signers map[oplog.Hash][]core.DeviceID) (believed []*looseEntry, sys *core.System, _ error) {
+func (t *tx) believe(ctx context.Context, offered []*looseEntry, signers map[oplog.Hash][]core.DeviceID, source core.DeviceID) (
+	believed []*looseEntry, sys *core.System, _ error,
+) {
 	var doubted []*looseEntry
 	for _, e := range offered {
 		if decidesKeys(&e.storedEntry) || e.entry.Subject == t.sys.ID {
@@ -69,7 +71,9 @@ func (t *tx) believe(ctx context.Context, offered []*looseEntry, signers map[opl
 	for count, round := -1, 0; count < len(believed) || round < 2; round++ {
 		count = len(believed)
 		doubted = slices.DeleteFunc(doubted, func(e *looseEntry) bool {
-			isSigned := e.Hash == t.meta.system || slices.Contains(signers[e.Hash], e.entry.Ref.Device) || slices.ContainsFunc(signers[e.Hash], vouches)
+			author := e.entry.Ref.Device
+			byAuthor := slices.Contains(signers[e.Hash], author) && (admissionOf(t.sys, source) == AdmissionMember || !hasLostAuthority(t.sys, author))
+			isSigned := e.Hash == t.meta.system || byAuthor || slices.ContainsFunc(signers[e.Hash], vouches)
 			if isSigned {
 				believed = append(believed, e)
 				held = withSystemEntry(held, e)
@@ -85,6 +89,14 @@ func (t *tx) believe(ctx context.Context, offered []*looseEntry, signers map[opl
 		vouches = vouchersIn(sys, held, t.meta.self)
 	}
 	return believed, sys, nil
+}
+
+// hasLostAuthority reports whether a computer could backdate an entry into a gap in her copy of its log, and so invent a
+// source. Its new entries must come from a source that she knows.
+func hasLostAuthority(sys *core.System, device core.DeviceID) bool {
+	actor, isMember := sys.ActorOf(device)
+	return admissionOf(sys, device) == AdmissionRevoked ||
+		isMember && !actor.Manages() && sys.Persons[actor.Person].EverHeld(core.RoleRegistrar|core.RoleCoordinator)
 }
 
 func withSystemEntry(held []storedEntry, e *looseEntry) []storedEntry {
@@ -147,7 +159,7 @@ func (g *keyGuard) mayDrop(e *storedEntry) bool {
 	}
 	switch e.entry.Fact.(type) {
 	case *core.RingMade, *core.RingGranted:
-		if author := e.entry.Ref.Device; len(g.sys.SuccessorsOf(author)) > 0 || admissionOf(g.sys, author) == AdmissionRevoked {
+		if author := e.entry.Ref.Device; !g.owners.successors[author].IsZero() || admissionOf(g.sys, author) == AdmissionRevoked {
 			return true
 		}
 	}

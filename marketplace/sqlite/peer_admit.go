@@ -194,3 +194,12 @@ func (s *Store) AdmissionBy(ctx context.Context, invitation oplog.Place) (Admiss
 		return AdmissionPartial, nil
 	})
 }
+
+// IsOnlyFull reports whether this computer is full, and no other is. A key that has been replaced is no computer.
+func (s *Store) IsOnlyFull(ctx context.Context) (bool, error) {
+	return get(ctx, s.askEvenIfRemoved, func(a *asking) (bool, error) { return a.isOnlyFull(), nil })
+}
+
+func (a *asking) isOnlyFull() bool {
+	return slices.Equal(a.owners().full, []core.DeviceID{a.self})
+}

@@ -30,6 +30,7 @@ func (s *Store) Landmarks(ctx context.Context) (marks computer.Landmarks, err er
 				delete(marks.News, a.self)
 			}
 		}
+		marks.IsOnlyFull = a.isOnlyFull()
 		var last core.Clock
 		const query = "SELECT (SELECT count(*) FROM erased), (SELECT clock FROM device WHERE key = ?)"
 		if _, err = one(ctx, a, query, []any{a.self}, &marks.Erased, &last); err != nil {

@@ -21,7 +21,7 @@ const (
 // Bounds of a message.
 const (
 	MaxSize  = 32 << 20
-	MaxOwed  = 64      // places in List.Owed and Excerpt.Wants
+	MaxFew   = 64      // parts that are owed or wanted, and former keys
 	maxItems = 1 << 17 // in any one array
 )
 
@@ -63,7 +63,7 @@ func signedBytes(tag string, encoded []byte) []byte {
 // ReadList decodes a list and checks its signature.
 func ReadList(signed []byte) (*List, error) {
 	l := new(List)
-	if !read(tagList, signed, l, &l.From) || !areSound(l.Whole, l.Loose) || len(l.Owed) > MaxOwed || !slices.IsSorted(l.Photos) {
+	if !read(tagList, signed, l, &l.From) || !areSound(l.Whole, l.Loose) || max(len(l.Owed), len(l.Former)) > MaxFew || !slices.IsSorted(l.Photos) {
 		return nil, ErrDamaged
 	}
 	for _, item := range Items(l.Loose) {
@@ -77,7 +77,7 @@ func ReadList(signed []byte) (*List, error) {
 // ReadExcerpt decodes an excerpt and checks its signature. The caller decides whether to believe its writer.
 func ReadExcerpt(signed []byte) (*Excerpt, error) {
 	x := new(Excerpt)
-	if !read(tagExcerpt, signed, x, &x.From) || !areSound(x.Whole, x.Logs) || len(x.Wants) > MaxOwed {
+	if !read(tagExcerpt, signed, x, &x.From) || !areSound(x.Whole, x.Logs) || max(len(x.Wants), len(x.NotHers)) > MaxFew {
 		return nil, ErrDamaged
 	}
 	return x, nil

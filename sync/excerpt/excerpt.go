@@ -16,10 +16,11 @@ type List struct {
 	From   oplog.DeviceID
 	Made   int64 // in Unix nanoseconds, by its own clock; it orders one computer's lists
 
-	Whole  []oplog.Held  // the logs that it holds from their start
-	Owed   []oplog.Place // entries in those whose private parts it lacks
-	Loose  []Log         // the entries that it holds singly, without their bodies
-	Photos []uint64      // the starts of their ids, ascending
+	Whole  []oplog.Held     // the logs that it holds from their start
+	Owed   []oplog.Place    // entries in those whose private parts it lacks
+	Loose  []Log            // the entries that it holds singly, without their bodies
+	Former []oplog.DeviceID // keys that its folder had before its data file was lost
+	Photos []uint64         // the starts of their ids, ascending
 }
 
 // Excerpt answers a [List].
@@ -34,6 +35,8 @@ type Excerpt struct {
 
 	Erased []oplog.Place // private parts that the reader must erase
 	Wants  []oplog.Place // private parts that the writer lacks, in the reader's whole logs
+
+	NotHers []oplog.DeviceID // the former keys that were another member's
 }
 
 // Log is some entries of one device, in order.

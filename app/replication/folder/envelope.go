@@ -12,12 +12,6 @@ import (
 	"settle.example/settle/sync/oplog"
 )
 
-// Envelope is a whole bundle for one partial computer.
-type Envelope struct {
-	For   oplog.DeviceID
-	Plain []byte
-}
-
 // PaddedEnvelope returns the size to which an envelope is padded. Most then have the same, so that nobody can follow one
 // host's from file to file.
 func PaddedEnvelope(size int) int {
@@ -28,19 +22,14 @@ func PaddedEnvelope(size int) int {
 	return max(least, 1<<bits.Len(uint(size-1)))
 }
 
-const (
-	// activeFor is how long a partial computer is answered although it lacks nothing, so that it knows that it has the news.
-	activeFor = 2 * routineEvery
-	// maxAnswered bounds the envelopes of one file, in bytes. The next file has the rest.
-	maxAnswered = maxFile / 4
-)
+// maxAnswered bounds the envelopes of one file, in bytes. The next file has the rest.
+const maxAnswered = maxFile / 4
 
 // answer is an envelope without its label.
 type answer struct {
 	sqlite.Answer
-	to       oplog.DeviceID
-	plain    []byte
-	isActive bool // she has written lately
+	to    oplog.DeviceID
+	plain []byte
 }
 
 // askerFiles returns the current file of each partial computer, on a full one.
@@ -50,12 +39,7 @@ func (p *pass) askerFiles() []*file {
 
 // isOnlySource reports whether this is the only full computer, and has read what the others wrote.
 func (p *pass) isOnlySource() bool {
-	for id := range p.here.members {
-		if p.here.isFull(id) && id != p.here.From {
-			return false
-		}
-	}
-	return p.unread == 0 && slices.ContainsFunc(p.askerFiles(), p.holdsAllOf)
+	return p.here.marks.IsOnlyFull && p.unread == 0 && slices.ContainsFunc(p.askerFiles(), p.holdsAllOf)
 }
 
 // question changes whenever an answer may have, so that an idle pass works none out. It is zero if nobody asks.
@@ -71,9 +55,11 @@ func (p *pass) question() oplog.Hash {
 	return sha256.Sum256(text)
 }
 
-// answers serves the computers that wrote last first.
+// answers serves the computers that wrote last first. One that lacks nothing is answered too: that tells her that she has
+// the news, and after a rollback that she must not publish.
 func (p *pass) answers() (all []answer, _ error) {
 	askers, size := p.askerFiles(), 0
+	p.Unanswered = false
 	slices.SortStableFunc(askers, func(a, b *file) int { return b.Seen.Compare(a.Seen) })
 	for _, f := range askers {
 		if f.Header.Version < p.here.Version || size > maxAnswered {
@@ -83,11 +69,12 @@ func (p *pass) answers() (all []answer, _ error) {
 		switch {
 		case errors.Is(err, sqlite.ErrNoSource): // it is still catching up
 			return nil, nil
+		case errors.Is(err, ErrTooLarge):
+			p.Unanswered = true
 		case err != nil:
 			return nil, err
-		}
-		if isActive := !elapsed(f.Seen, p.at, activeFor); isActive || len(a.News)+a.Lacks > 0 {
-			all, size = append(all, answer{a, f.Header.From, plain, isActive}), size+len(plain)
+		default:
+			all, size = append(all, answer{a, f.Header.From, plain}), size+len(plain)
 		}
 	}
 	return all, nil
@@ -97,7 +84,7 @@ func (p *pass) answers() (all []answer, _ error) {
 func (p *pass) hasNewsIn(answers []answer) bool {
 	return slices.ContainsFunc(answers, func(a answer) bool {
 		told, wasAnswered := p.Told[a.to]
-		return !wasAnswered && a.isActive || slices.ContainsFunc(a.News, func(item uint64) bool {
+		return !wasAnswered || slices.ContainsFunc(a.News, func(item uint64) bool {
 			_, isTold := slices.BinarySearch(told, item)
 			return !isTold
 		})
@@ -116,14 +103,15 @@ func newsIn(answers []answer) map[oplog.DeviceID][]uint64 {
 }
 
 // envelopes gives each answer a label of its own, because the file's would show everyone's logs.
-func (p *pass) envelopes(answers []answer, of label) (all []Envelope, _ error) {
+func (p *pass) envelopes(answers []answer, of label) (map[oplog.DeviceID][]byte, error) {
+	all := map[oplog.DeviceID][]byte{}
 	for _, a := range answers {
 		l := label{Purpose: forChanges, Part: asEnvelope, Serial: of.Serial, ReplyTo: of.ReplyTo, Carries: a.Ranges, Wants: a.Excerpt.Wants}
 		plain, err := sign(a.plain, l, p.here.key)
 		if err != nil {
 			return nil, err
 		}
-		all = append(all, Envelope{a.to, plain})
+		all[a.to] = plain
 	}
 	return all, nil
 }
@@ -138,7 +126,7 @@ func (p *pass) takeEnvelope(f *file, plain []byte) error {
 		f.Imported = true
 		return nil
 	}
-	err := p.transfer.Import(p.ctx, plain, nil)
+	err := p.transfer.ImportEnvelope(p.ctx, plain, p.here.isFull(f.Header.From))
 	f.Unusable = errors.Is(err, sqlite.ErrOutOfStep) || errors.Is(err, sqlite.ErrUntrusted)
 	if f.Imported = err == nil; f.Unusable {
 		return nil

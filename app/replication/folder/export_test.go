@@ -4,6 +4,8 @@ import (
 	"context"
 	"io/fs"
 	"path/filepath"
+
+	"settle.example/settle/sync/identity"
 )
 
 // Copy is one computer's copy of a synced folder, in memory.
@@ -117,9 +119,10 @@ func (f *Folder) Describe(plain []byte) (Header, string, error) {
 	return h, string(l.Purpose), err
 }
 
-var (
-	NewName = newName
-	Encrypt = encrypt
-)
+var NewName = newName
+
+func Encrypt(plain []byte, to []identity.Recipient) ([]byte, error) {
+	return identity.EncryptBytes(plain, to...)
+}
 
 const MaxFile = maxFile

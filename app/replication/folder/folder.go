@@ -23,7 +23,7 @@ type Transfer interface {
 	// Recipients are the computers that may read what is written here.
 	Recipients(ctx context.Context) (sqlite.Recipients, error)
 	// Seal encrypts a bundle for the full computers, in one file with the others' envelopes.
-	Seal(plain []byte, to sqlite.Recipients, envelopes []Envelope) ([]byte, error)
+	Seal(plain []byte, to sqlite.Recipients, envelopes map[oplog.DeviceID][]byte) ([]byte, error)
 
 	// Header describes what this computer holds now.
 	Header(ctx context.Context) (Header, error)
@@ -36,6 +36,8 @@ type Transfer interface {
 	ReadHeader(file []byte) (Header, error)
 	// Import stores the photos, and the entries of the logs that from accepts. A nil from accepts all.
 	Import(ctx context.Context, file []byte, from func(oplog.DeviceID) bool) error
+	// ImportEnvelope stores nothing from a writer who is not known, unless the envelope shows it to be a full computer.
+	ImportEnvelope(ctx context.Context, file []byte, isKnown bool) error
 	// Receipt records what a member's header or list says that it holds.
 	Receipt(ctx context.Context, h Header, hasList bool) error
 }
@@ -45,6 +47,9 @@ var (
 	ErrNewer   = errors.New("the file is from a newer version")
 	ErrDamaged = errors.New("the file is damaged")
 	ErrStore   = errors.New("this computer's keys could not be read")
+
+	ErrTooLarge = core.Errorf(core.Refused, "A host or volunteer has more records than one file can give them, so they are not getting changes. "+
+		"Tell your Settle registrar (who manages access).")
 )
 
 // Folder shares one store's changes. Several, in any processes, may use the same store.

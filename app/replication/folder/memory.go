@@ -63,7 +63,8 @@ type memory struct {
 	Told     map[oplog.DeviceID][]uint64 `json:",omitempty"` // the news in each envelope of this computer's last file
 	Answered oplog.Hash                  `json:",omitzero"`  // see pass.question
 
-	Unwritten bool `json:",omitzero"` // the last write failed
+	Unanswered bool `json:",omitzero"` // an envelope was too large
+	Unwritten  bool `json:",omitzero"` // the last write failed
 }
 
 // clone shares Told and the headers' and labels' slices, which never change.

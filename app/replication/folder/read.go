@@ -215,7 +215,7 @@ func (p *pass) believe(f *file, plain []byte) error {
 	switch {
 	case f.Label.Part == asEnvelope:
 		return p.takeEnvelope(f, plain)
-	case p.here.isPartial(p.here.From) && f.Header.Version < p.here.Version:
+	case p.here.isPartial(p.here.From) && (f.Header.Version < p.here.Version || f.Label.Part == asList):
 		f.Imported = true // as far as it ever will be: it would bring back other people's records
 		return p.noteRemoval(f)
 	}

@@ -125,6 +125,8 @@ func (p *pass) warning(readers []*file) string {
 	case fast:
 		return "Your last change has a later date than a colleague’s computer shows. Check which date is right. " +
 			"Until then your changes may not count, so phone about anything urgent."
+	case p.Unanswered:
+		return core.Sentence(ErrTooLarge)
 	case p.count(tooNew) > 0:
 		return "A colleague has a newer version of Settle, so you may be missing their changes. Install the latest version."
 	case slices.ContainsFunc(readers, func(f *file) bool { return f.Header.Made.Sub(p.at) > clockSlack }):

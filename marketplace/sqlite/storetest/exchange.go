@@ -2,9 +2,11 @@ package storetest
 
 import (
 	"context"
+	"math"
 	"testing"
 
 	"settle.example/settle/marketplace/sqlite"
+	"settle.example/settle/sync/excerpt"
 	"settle.example/settle/sync/oplog"
 )
 
@@ -84,4 +86,28 @@ func ExchangeAll(t *testing.T, hub *sqlite.Store, others ...*sqlite.Store) {
 			Exchange(t, hub, s)
 		}
 	}
+}
+
+// AnswerTo returns a source's answer to all that a partial computer holds.
+func AnswerTo(t testing.TB, asker, source *sqlite.Store) sqlite.Answer {
+	t.Helper()
+	held := &excerpt.List{Whole: Must(asker.Heads(t.Context()))}
+	if err := asker.FillList(t.Context(), held); err != nil {
+		t.Fatal(err)
+	}
+	return Must(source.AnswerFor(t.Context(), oplog.Place{Device: oplog.DeviceID(asker.Device())}, held))
+}
+
+// Visit brings a host's or volunteer's computer and a source up to date, and leaves hers with only her own records.
+func Visit(t testing.TB, asker, source *sqlite.Store) {
+	t.Helper()
+	for range 8 {
+		sent := Carry(t, asker, source).Entries
+		answer := AnswerTo(t, asker, source)
+		runs := Must(source.ReadRuns(t.Context(), answer.Ranges, math.MaxInt))
+		if done := Must(asker.TakeExcerpt(t.Context(), answer.Excerpt, runs...)); sent+done.Entries == 0 && !lacksEntries(t, source, asker) {
+			return
+		}
+	}
+	t.Fatal("they never come to an end")
 }

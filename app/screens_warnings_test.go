@@ -245,15 +245,6 @@ func TestEveryRouteGivesTheSameCautions(t *testing.T) {
 			p.reportHost()
 			return p.request(p.second)
 		}},
-		"confirm a traceable room": {toConfirm, bookings.TraceWarning, func(p *placing) command.Command {
-			p.do(p.request(p.first))
-			confirm := p.secondAccepts()
-			room, err := p.store.RoomDetail(p.t.Context(), p.first)
-			expect.NoError(p.t, err)
-			p.settlectl("invite", "--for", room.HostPerson().String(), "--out", filepath.Join(p.t.TempDir(), "invitation"))
-			p.do(safety.StopPlacements{Subject: p.first})
-			return confirm
-		}},
 		"confirm a replacement": {toConfirm, "also cancels", func(p *placing) command.Command {
 			p.bookFirst()
 			p.do(safety.StopPlacements{Subject: p.first})

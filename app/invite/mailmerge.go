@@ -12,7 +12,6 @@ import (
 
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/internal/written"
-	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/privacy/accesslog"
@@ -53,9 +52,6 @@ type MailMerge struct {
 // invitations that were made. It leaves no file if there are none, because that would stop the next attempt.
 func (j MailMerge) Run(ctx context.Context, store Store) (n int, err error) {
 	people, err := uninvited(ctx, store, j.People)
-	if err == nil {
-		people, err = withoutStopped(ctx, store, people)
-	}
 	if err != nil || len(people) == 0 {
 		return 0, err
 	}
@@ -150,17 +146,6 @@ func uninvited(ctx context.Context, store Store, people []members.KnownMember) (
 	return slices.DeleteFunc(slices.Clone(people), func(p members.KnownMember) bool {
 		return hasAccess[p.ID] || p.Contact.Email == "" || p.Roles == 0 || p.Roles&^members.ImportedRoles != 0
 	}), err
-}
-
-// withoutStopped leaves out anyone whose invitation would be refused, so that the others still get theirs.
-func withoutStopped(ctx context.Context, store Store, people []members.KnownMember) ([]members.KnownMember, error) {
-	err := store.WithView(ctx, func(v command.View) error {
-		people = slices.DeleteFunc(people, func(p members.KnownMember) bool {
-			return core.CodeOf(safety.Guards{}.MayInvite(v, p.Person)) == core.Refused
-		})
-		return nil
-	})
-	return people, err
 }
 
 func writeRow(file io.Writer, first bool, cells ...string) error {

@@ -71,8 +71,4 @@ func (allClear) Reported(command.View, core.ID) (bool, error)  { return false, n
 func (allClear) LastIncidents(command.View) (map[core.ID]core.Instant, error) {
 	return nil, nil
 }
-func (allClear) MayInvite(command.View, *core.Person) error { return nil }
-func (allClear) KeptFromGuests(command.View) []core.ID      { return nil }
-func (allClear) BooksLate(command.View, []core.ID, core.Range) (bool, error) {
-	return false, nil
-}
+func (allClear) KeptFromGuests(command.View) []core.ID { return nil }

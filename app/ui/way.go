@@ -90,23 +90,13 @@ func follow(desk Desk, w command.Way) {
 	}
 	act := func() { desk.Act(w.Do, wayToast(w.Do, desk.Me()), nil) }
 	if q, ok := question(w); ok {
-		if advice := folderAdvice(w.Do); advice != "" && desk.Sharing().Route == computer.ByFolder {
-			q.Body += " " + advice
+		if _, removes := w.Do.(members.RevokeDevice); removes && desk.Sharing().Route == computer.ByFolder {
+			q.Body += " " + computer.RemoveFolderAccess
 		}
 		desk.Ask(q, act)
 		return
 	}
 	act()
-}
-
-func folderAdvice(c command.Command) string {
-	switch c.(type) {
-	case safety.RemoveComputers:
-		return computer.RemoveFolderAccessNow
-	case members.RevokeDevice:
-		return computer.RemoveFolderAccess
-	}
-	return ""
 }
 
 // completionRoute returns the page on which the user completes a command.
@@ -226,8 +216,6 @@ func question(w command.Way) (Question, bool) {
 		return q, !c.Instead.IsZero()
 	case members.WithdrawInvitation:
 		q.Body = "Nobody will be able to join with this invitation. Any bookings in its file can still be read."
-	case safety.RemoveComputers:
-		q.Body = w.Say
 	case safety.ConfirmComputers:
 		q.Body = "The computer will be able to read incidents, stops and guests’ details. You cannot undo this."
 	case imports.AddAwaitedVolunteer:
@@ -315,8 +303,6 @@ func doneToast(c command.Command) string {
 		return "The computer has been confirmed."
 	case members.WithdrawInvitation:
 		return "The invitation has been withdrawn."
-	case safety.RemoveComputers:
-		return "Their access has been removed. Other computers will block them as soon as they receive this change."
 	case diary.MarkDone:
 		if c.Reopen {
 			return "The note has been reopened."

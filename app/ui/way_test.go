@@ -12,6 +12,7 @@ import (
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/computer"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/safety"
 )
 
@@ -75,12 +76,12 @@ func TestWaysThatTheHostWillNoticeAskFirst(t *testing.T) {
 	expect.Len(t, paused.Done, 1)
 }
 
-func TestRemovingComputersWarnsFirstAndMentionsASharedFolder(t *testing.T) {
+func TestRemovingAComputerAsksFirstAndMentionsASharedFolder(t *testing.T) {
 	d := uitest.New(t)
 	d.Status.Route = computer.ByFolder
-	way := command.Way{Label: "Remove their computers", Say: "Hana will notice.", Do: safety.RemoveComputers{}}
+	way := command.Way{Label: "Remove computer", Do: members.RevokeDevice{}}
 	ui.WayButtons(d, []command.Way{way})[0].(*xwidget.Button).Tapped(nil)
-	expect.Equal(t, d.Asked[0].Body, way.Say+" "+computer.RemoveFolderAccessNow)
+	expect.Contains(t, d.Asked[0].Body, computer.RemoveFolderAccess)
 }
 
 func TestAnExplanationIsAClickAway(t *testing.T) {

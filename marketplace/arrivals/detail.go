@@ -42,8 +42,7 @@ type ArrivalDetail struct {
 	MovingTo  string // the organisation of a move that is waiting for a coordinator's computer
 	MovedAway bool   // from the user's organisation
 
-	Addresses  map[core.Ref]string // of the beds in Arranged, where they were entered and can be read
-	BedsToBook []core.Range        // those that a stop delayed, which can now be booked without notice
+	Addresses map[core.Ref]string // of the beds in Arranged, where they were entered and can be read
 }
 
 // ArrivalSeen is an arrival as a form loaded it.

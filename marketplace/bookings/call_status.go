@@ -213,7 +213,7 @@ func (s *CallStatus) findNext(v command.View) error {
 		}
 		r, err := v.Room(id)
 		if err == nil {
-			err = s.check(v, r, unsuggested|rooms.Traceable) // only a lead may take that risk
+			err = s.check(v, r, unsuggested)
 		}
 		if !command.IsRefusal(err) {
 			s.Next = r

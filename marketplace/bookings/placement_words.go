@@ -34,6 +34,8 @@ func (p *Placement) Refusal(found rooms.Findings) error {
 			"Choose other dates or another room.", plural.Of(p.LodgerLimit, "lodger"), plural.Count(p.Lodgers, "is", "are")).On("dates")
 	case code == rooms.Untold:
 		return errUntold()
+	case code == rooms.Traceable:
+		return errTraceable()
 	case code == rooms.FamilyTooLarge:
 		return core.Errorf(core.Changed, "This room is now too small for the number of people coming. Choose another room.")
 	case code.Has(rooms.RequestFindings):
@@ -162,11 +164,6 @@ func (p *Placement) caution(code rooms.Findings) string {
 	}
 	return fixedCautions[code]
 }
-
-// TraceWarning is for a lead who is about to book a room for a guest whom a stop protects.
-const TraceWarning = "Someone who must be kept away has Settle or an invitation to join. If you book in Settle, " +
-	"they could trace the room. To keep the address private, arrange a bed by phone and " +
-	"record it as arranged elsewhere."
 
 // fixedCautions give no reasons, because other people can see a screen over a shoulder.
 var fixedCautions = map[rooms.Findings]string{

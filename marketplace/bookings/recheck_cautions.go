@@ -51,7 +51,7 @@ func CautionsAbout(v command.View, r *core.Room, b *core.Booking, asked rooms.Fi
 		return nil, err
 	}
 	p, confirmed := Placement{Room: r, Party: party, Nights: b.Dates}, b.State.In(core.StateConfirmed, core.StateArrived)
-	asked &^= (rooms.Traceable | rooms.WarnedOfAtConfirming | rooms.SharedBathroom).If(confirmed)
+	asked &^= (rooms.WarnedOfAtConfirming | rooms.SharedBathroom).If(confirmed)
 	if err := p.Read(v, asked); err != nil {
 		return nil, err
 	}

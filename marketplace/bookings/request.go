@@ -27,6 +27,9 @@ func (c DraftBooking) Decide(v command.View) ([]core.Draft, error) {
 	if err := rooms.CheckDates(c.Dates); err != nil {
 		return nil, err
 	}
+	if err := p.refuseTraceable(v, c.Dates); err != nil { // a draft names the room too
+		return nil, err
+	}
 	if r.Week == 0 {
 		return nil, core.Errorf(core.Refused, "You cannot request this room because it has no rent yet. Ask the host to set the rent.")
 	}

@@ -145,16 +145,17 @@ func (p *party) checkRequest(v command.View, r *core.Room, c RequestBooking) err
 	for _, b := range p.lapsed(r, now) {
 		placement.booking = b.ID
 	}
-	late, err := v.Index().Safeguards().BooksLate(v, c.Arrivals, c.Dates)
-	if err != nil {
-		return err
-	}
-	asked := rooms.LevelRefuse &^ (p.waived | rooms.WaivableFindings.If(late))
+	asked := rooms.LevelRefuse &^ p.waived
 	if old := p.takesOver(r, c, core.DateOf(v.Now())); old != nil { // the host has already agreed to the terms
 		placement.booking, asked = old.ID, rooms.WhenTakingOver
 	}
 	if old := p.joins(r, c); old != nil {
 		placement.booking, asked = old.ID, rooms.WhenJoining
+	}
+	if asked.Has(rooms.Traceable) {
+		if err := p.refuseTraceable(v, c.Dates); err != nil {
+			return err
+		}
 	}
 	if err := placement.refuse(v, asked&^rooms.Untold); err != nil {
 		if refusal, ok := errors.AsType[*core.Error](err); ok && refusal.Code == core.NotFree {

@@ -9,7 +9,7 @@ import (
 )
 
 // checkFirst leaves a future stay as a request, for the lead to look at.
-const checkFirst = rooms.Stopped | rooms.Traceable | rooms.LevelNeverSuggest&^(rooms.RequestFindings|rooms.TurnedDown|rooms.JustDeclined|rooms.WomenOnly)
+const checkFirst = rooms.Stopped | rooms.LevelNeverSuggest&^(rooms.RequestFindings|rooms.TurnedDown|rooms.JustDeclined|rooms.WomenOnly)
 
 // BookImportedStay drafts the booking of a current or future stay.
 func BookImportedStay(f *core.StayImported, b *command.BatchView, confirmed bool) ([]core.Draft, error) {

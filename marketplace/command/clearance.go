@@ -60,9 +60,7 @@ type Safeguards interface {
 	Traceable(v View, guest core.ID) (bool, error)
 	Reported(v View, guest core.ID) (bool, error)
 	LastIncidents(v View) (map[core.ID]core.Instant, error)
-	MayInvite(v View, p *core.Person) error
 	KeptFromGuests(v View) []core.ID
-	BooksLate(v View, guests []core.ID, nights core.Range) (bool, error)
 }
 
 // RoomClearance returns whether guests may be placed in the room.

@@ -5,16 +5,11 @@ import "errors"
 // ErrUnfamiliarFolder marks the refusal of a shared folder that is probably not the one that colleagues use.
 var ErrUnfamiliarFolder = errors.New("the folder has none of this system's files")
 
-// Advice for whoever removes a computer, if they use a shared folder. The notice that locks it travels through the folder.
-const (
-	RemoveFolderAccess = "If this person will no longer use Settle, wait until their computer shows that it has been removed. " +
-		"Then remove their access to the shared folder. Without the folder, their computer may never lock. " +
-		"If you cannot wait, ask their IT team to delete its Settle data."
-
-	// RemoveFolderAccessNow follows a safety stop, when colleagues who have not heard still write for that computer.
-	RemoveFolderAccessNow = "Also remove their access to the shared folder now. " +
-		"Their computer may then never lock, and can still show the records that it already has."
-)
+// RemoveFolderAccess is for whoever removes a computer, if they use a shared folder. The notice that locks it travels
+// through the folder.
+const RemoveFolderAccess = "If this person will no longer use Settle, wait until their computer shows that it has been removed. " +
+	"Then remove their access to the shared folder. Without the folder, their computer may never lock. " +
+	"If you cannot wait, ask their IT team to delete its Settle data."
 
 // WaitsForInviter is for someone who is joining through a shared folder. Only that computer can open their first file.
 const WaitsForInviter = "You will join once the person who invited you opens Settle on the computer that made your invitation. " +

@@ -104,9 +104,6 @@ func (c InvitePerson) again(v command.View, name string) ([]core.Draft, error) {
 	if p == nil || err != nil {
 		return nil, err
 	}
-	if err := v.Index().Safeguards().MayInvite(v, p); err != nil {
-		return nil, err
-	}
 	drafts := []core.Draft{{Subject: sys.ID, Fact: &core.MemberInvited{Person: p.ID, Org: c.Org, Roles: c.Roles, Key: c.Key, Until: c.Until}}}
 	if p.Roles != c.Roles {
 		drafts = append(drafts, core.Draft{Subject: sys.ID, Fact: &core.MemberRoles{Person: p.ID, Org: c.Org, Roles: c.Roles}})
@@ -163,9 +160,6 @@ func (c InvitePerson) anotherDevice(v command.View) ([]core.Draft, error) {
 			"Check the list of members.")
 	case c.Key == [32]byte{}:
 		return nil, core.Errorf(core.Invalid, "This person is already a member. To add another computer for them, create a new invitation.")
-	}
-	if err := v.Index().Safeguards().MayInvite(v, p); err != nil {
-		return nil, err
 	}
 	drafts := []core.Draft{{Subject: v.System().ID, Fact: &core.MemberInvited{Person: p.ID, Org: p.Org, Roles: p.Roles, Key: c.Key, Until: c.Until}}}
 	return append(drafts, trustAgain(v.System(), p.ID, c.Found)...), nil

@@ -28,9 +28,9 @@ const (
 	HomeTooSmall                        // the party alone is over the lodger limit
 	HomeFull                            // with the guests of its other rooms
 	Untold                              // a guest left these nights early, and the host has not been told
+	Traceable                           // someone who is kept from a guest could find any booking of hers on their own computer
 
-	Traceable // someone who is kept from a guest could find any booking of hers on their own computer
-	Reported  // a safety incident about a guest is open; only a warning, because the report may be a reprisal
+	Reported // a safety incident about a guest is open; only a warning, because the report may be a reprisal
 
 	Avoided        // a guest reported this host, or had a safety incident with them
 	TurnedDown     // the host refused a guest these nights, or a guest gave the room up
@@ -85,11 +85,11 @@ const (
 // The levels. Each code has exactly one.
 const (
 	// LevelRefuse means that nobody can request the room.
-	LevelRefuse = FirstNightPast | Stopped | ListingFindings | TermsFindings | CalendarFindings | LodgerFindings | Untold
+	LevelRefuse = FirstNightPast | Stopped | ListingFindings | TermsFindings | CalendarFindings | LodgerFindings | Untold | Traceable
 	// LevelNeverSuggest means that Settle does not propose or request the room, but a lead can after a warning.
 	LevelNeverSuggest = Barred | Avoided | TurnedDown | JustDeclined | HostAway | MaybeSameBed | MismatchFindings | RequestFindings
 	// LevelWarn means that the room can be suggested, with something to check.
-	LevelWarn = Traceable | Reported | QuestionFindings | DaysAway | Declined | Unapproved | LongJourney | FindingsToRead
+	LevelWarn = Reported | QuestionFindings | DaysAway | Declined | Unapproved | LongJourney | FindingsToRead
 )
 
 // Has reports whether any of the codes was found.

@@ -3,7 +3,7 @@ package rooms
 // What each action asks about. Each is written as what it leaves out, so that a new code applies by default.
 const (
 	// agreedTerms are the listing's rules for new requests. A host who has accepted has already decided on them.
-	agreedTerms = FirstNightPast | TermsFindings | NotLive | OverCap | Untold
+	agreedTerms = FirstNightPast | TermsFindings | NotLive | OverCap | Untold | Traceable
 
 	// WhenAccepting is a host's answer. They must not learn of a stop, and the calendar's keeper checks its own nights.
 	WhenAccepting = LevelRefuse &^ (agreedTerms | Stopped | HostLeft | Taken | NoGap)
@@ -38,7 +38,7 @@ const (
 	// ofChoosing only matter while a room is being chosen.
 	ofChoosing = TurnedDown | RefusalFindings | RequestFindings | Remarked | SometimesFree | NotLeft
 	// withOwnTask cannot be accepted, so each has a task that lasts until it is put right.
-	withOwnTask = Stopped | HostLeft | CalendarFindings&^Taken | MaybeSameBed | Traceable
+	withOwnTask = Stopped | HostLeft | CalendarFindings&^Taken | MaybeSameBed
 	// ofNeeds are compared need by need, because one code can cover several.
 	ofNeeds = FamilyTooLarge | SharedBathroom | HasPets | QuestionFindings
 

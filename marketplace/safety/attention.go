@@ -152,9 +152,8 @@ type Attention struct {
 	Vacancies   []arrivals.NameTeam // roles for guests that a stopped person still holds
 	Avoided     []arrivals.NameTeam // other roles, held by one of the guest's [AvoidedMembers]
 	Unconfirmed []core.ID           // see [ConfirmComputers]
-	Invited     []Invited
-	Unheard     map[core.ID]string // by guest; as [Displaced.Warning]
-	Privacy     Privacy
+	Unheard     map[core.ID]string  // by guest; as [Displaced.Warning]
+	Lengthened  []LaterDeparture
 
 	Renewals  []Approval // that expire within 60 days, or expired as recently
 	Unchecked int        // people who are waiting, if approval is required
@@ -191,9 +190,7 @@ func AttentionOf(v command.View, orgs []string) (Attention, error) {
 			return a, nil
 		}
 		a.Incidents, a.Awaited, a.Unconfirmed = d.incidentsDue(orgs), d.stops().awaited, d.unconfirmedOwners()
-		displaced := d.displaced()
-		a.Invited = d.invited(orgs, displaced)
-		a.Displaced = slices.DeleteFunc(displaced, func(x Displaced) bool {
+		a.Displaced = slices.DeleteFunc(d.displaced(), func(x Displaced) bool {
 			booked := x.Booking != nil && slices.Contains(orgs, x.Booking.Facts.GuestOrg) // only they can end it
 			return !booked && !slices.Contains(orgs, x.Org) && !(x.Unseen && d.isCoordinator())
 		})
@@ -202,9 +199,7 @@ func AttentionOf(v command.View, orgs []string) (Attention, error) {
 		}
 		a.Vacancies, a.Unheard = d.vacancies(orgs), d.unheard(orgs)
 		a.Avoided = d.avoidedContacts(orgs, a.Vacancies)
-		a.Privacy = d.privacy(func(guest *core.Arrival) bool {
-			return d.isCoordinator() || slices.Contains(orgs, guest.Facts.Org)
-		})
+		a.Lengthened = d.laterDepartures()
 		a.Renewals, a.Unchecked, a.ChangedHomes = d.approvalsDue(orgs)
 		a.UnhappyHosts, a.UnhappyGuests = d.unhappy(orgs)
 		a.OwnStops, a.Oversight = d.ownStops(), d.oversight()

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
@@ -185,7 +186,6 @@ func (Guards) KeptAwayDuties(
 			d.followJoins(s, wanted)
 			d.listGuests(index, s, ties)
 			d.sendOrders(index, s, wanted)
-			d.noteEndings(s)
 		}
 		return err
 	})
@@ -253,4 +253,32 @@ func (d *desk) addToStop(s *stop, content fields) {
 	recorded.person = s.recorded
 	maps.Copy(content, recorded.fields())
 	d.add(s.thread, 0, s.hidden, content)
+}
+
+// ResumeWarning says what guests lose when placements with a person or room resume. It may be empty.
+func ResumeWarning(v command.View, subject core.ID) (string, error) {
+	return withDesk(v, func(d *desk) (string, error) {
+		var guests []core.ID
+		unbooked := ""
+		for _, s := range d.stops().about(subject) {
+			for _, a := range d.currentGuests(s, nil) {
+				guests = with(guests, a.ID)
+				if slices.ContainsFunc(a.Arranged, func(x core.Arrangement) bool {
+					return x.Gap == core.GapBed && x.Days.To > s.since.Date()
+				}) {
+					unbooked = " A bed is still only marked as arranged. If it is a room in Settle, its host is not paid until it is booked."
+				}
+			}
+		}
+		if len(guests) == 0 {
+			return "", nil
+		}
+		return "Resuming ends the protection of " + plural.Of(len(guests), "guest") + ". Speak to their leads first." + unbooked, nil
+	})
+}
+
+func (d *desk) ties(guests []core.ID) []command.Tie {
+	ties, err := d.index.Ties(guests)
+	d.found(err)
+	return ties
 }

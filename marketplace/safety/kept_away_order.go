@@ -31,11 +31,6 @@ func (o *KeptAwayOrder) Keeps(who core.Actor) bool {
 	return slices.Contains(o.People, who.Person) || slices.Contains(o.Computers, who.Device)
 }
 
-// ActiveComputers returns those on which the people still receive the system's records.
-func (o *KeptAwayOrder) ActiveComputers(sys *core.System) []core.DeviceID {
-	return computersOf(sys, o.Keeps)
-}
-
 // KeepsFromAnyone reports whether any order applies to someone.
 func (r *KeptAwayRule) KeepsFromAnyone(who core.Actor) bool {
 	for _, orders := range r.Orders {

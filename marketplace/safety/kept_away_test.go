@@ -84,8 +84,6 @@ func TestAStoppedHostIsKeptFromTheirGuestUntilPlacementsResume(t *testing.T) {
 		expect.Equal(t, orders(d)[0].People, []core.ID{s.hana.Person})
 	}
 	expect.Len(t, orders(s.vic), 0)
-	expect.Equal(t, read(s, s.lea, safety.Guards{}.Traceable, s.ada), true)
-	expect.Equal(t, read(s, s.lea, safety.Guards{}.Traceable, s.lea.Arrival()), false)
 	s.do(s.cora, safety.ResumePlacements{Subject: s.hana.Person, Note: "A misunderstanding."})
 	expect.Len(t, orders(s.hana), 0)
 	expect.Len(t, orders(s.lea), 0)

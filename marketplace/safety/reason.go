@@ -18,6 +18,7 @@ type guarded struct{ command.Command }
 
 func (c guarded) Decide(v command.View) ([]core.Draft, error) {
 	drafts, err := c.Command.Decide(v)
+	offerToArrange(err)
 	if err == nil {
 		err = refuseUnsafe(v, drafts)
 	}

@@ -172,7 +172,6 @@ func TestALeadIsNeverSentToAStoppedCoordinator(t *testing.T) {
 
 	s.do(s.lea, safety.StopPlacements{Subject: s.cora.Person})
 	expect.Contains(t, s.attention(s.lea).Oversight.Advice, "do not discuss this with them. Speak to")
-	expect.Contains(t, s.refused(s.lea, safety.RemoveComputers{Subject: s.cora.Person}, core.NotAllowed), "recovery file")
 	expect.Equal(t, s.attention(s.cora).Oversight.Ask, "", "she learns nothing")
 
 	s.Join("Reg Istrar", "RA2", core.RoleRegistrar)

@@ -35,7 +35,7 @@ const (
 	fieldParty    core.Field = 157 // the host or volunteer of the booking or pairing
 	fieldReporter core.Field = 158 // if that is not the author
 
-	fieldHeard core.Field = 159 // the removals and withdrawals that the writer's computer holds
+	// Stored stops may have field 159, which nothing reads.
 
 	fieldFrom  core.Field = 160
 	fieldSafe  core.Field = 161

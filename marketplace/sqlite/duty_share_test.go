@@ -13,7 +13,6 @@ import (
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/marketplace/sqlite/storetest"
-	"settle.example/settle/marketplace/today"
 )
 
 func ownerJoins(p *storetest.Plan, owner core.ID) *sqlite.Store {
@@ -36,7 +35,7 @@ func TestAListedHostGetsHerConfirmedGuestByJoining(t *testing.T) {
 	storetest.Do(t, hers, rooms.ClaimRoom{Room: room.ID})
 }
 
-func TestAStoppedHostIsNotGivenAComputerOrHerGuest(t *testing.T) {
+func TestAStoppedHostWhoJoinsIsNotGivenHerGuest(t *testing.T) {
 	t.Parallel()
 	p := storetest.NewPlan(t)
 	importSignUps(p, signUpForm)
@@ -44,8 +43,6 @@ func TestAStoppedHostIsNotGivenAComputerOrHerGuest(t *testing.T) {
 	moveGuestTo(p, room.ID)
 	registrar := storetest.Invite(t, p.Founder, p.Clock, t.TempDir(), "Reg Ward", "RA2", core.RoleRegistrar)
 	p.Do(p.Lead, safety.StopPlacements{Subject: room.Owner})
-	_, err := p.Founder.Invite(t.Context(), members.InvitePerson{Person: room.Owner})
-	expect.Equal(t, core.CodeOf(err), core.Refused)
 
 	p.Clock.SetDay(core.DateOf(p.Clock.Now()) + 1)
 	storetest.Exchange(t, p.Founder, registrar) // who cannot read stops
@@ -54,16 +51,6 @@ func TestAStoppedHostIsNotGivenAComputerOrHerGuest(t *testing.T) {
 		storetest.Exchange(t, other, hers)
 	}
 	expect.Lacks(t, textIn(storetest.Must(hers.Bookings(t.Context(), bookings.BookingFilter{}))), "Adaeze")
-	p.Equal(p.Page(p.Lead).Traceable, true)
-	expect.Len(t, invitedTasks(p, p.Founder), 1)
-	expect.Contains(t, invitedTasks(p, p.Founder)[0].Title, "Nora Field can still receive")
-	expect.Len(t, append(invitedTasks(p, registrar), invitedTasks(p, hers)...), 0)
-	p.Do(p.Founder, members.RevokeDevice{Device: storetest.Must(hers.Me(t.Context())).Device})
-	expect.Len(t, invitedTasks(p, p.Founder), 0)
-}
-
-func invitedTasks(p *storetest.Plan, s *sqlite.Store) []command.Task {
-	return storetest.Must(s.Agenda(p.T.Context(), today.Query{Kind: "stopped_invited", Limit: 10})).Tasks
 }
 
 func TestAHostsNewAddressReachesTheGuestOfARoomThatLeadsManage(t *testing.T) {

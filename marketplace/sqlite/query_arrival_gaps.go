@@ -12,7 +12,6 @@ import (
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/privacy/visibility"
-	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/today"
 )
 
@@ -173,10 +172,8 @@ func (s *Store) describeBroken(ctx context.Context, broken []brokenPlan) (all []
 func (a *asking) fillArrivalTasks(ctx context.Context, row int64, d *arrivals.ArrivalDetail) error {
 	gaps, err := a.shownGaps(ctx, row, &d.ArrivalRow)
 	src := a.taskSource(ctx)
-	privacy, unread := safety.Guards{}.Privacy(trialView{ctx, a}, d.Arrival)
-	d.BedsToBook = privacy.Unbooked()
-	d.Tasks = today.GuestTasks(src, d.Arrival, gaps, privacy)
-	return cmp.Or(err, unread, src.err)
+	d.Tasks = today.ArrivalTasks(src, d.Arrival, gaps)
+	return cmp.Or(err, src.err)
 }
 
 // fillMisfit marks, for the guests' side, an agreed booking that the rule for rooms now objects to.

@@ -11,7 +11,6 @@ import (
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/privacy/visibility"
 	"settle.example/settle/marketplace/rooms"
-	"settle.example/settle/marketplace/safety"
 )
 
 // Bounds of a search.
@@ -145,11 +144,7 @@ func newFinder(ctx context.Context, a *asking, search bookings.RoomSearch) (*fin
 	}
 	f.limit = min(f.limit, maxFindLimit)
 	atMostMin, atLeastMax, notice := dates.Nights(), dates.Nights(), int(dates.From-a.today)
-	late, err := safety.Guards{}.BooksLate(trialView{ctx, a}, search.For, dates)
-	if err != nil {
-		return nil, err
-	}
-	if dates == (core.Range{}) || (late || dates.From < a.today) && !search.Suggest {
+	if dates == (core.Range{}) || dates.From < a.today && !search.Suggest {
 		atMostMin, notice = math.MaxInt32, math.MaxInt32
 	}
 	supply := 0

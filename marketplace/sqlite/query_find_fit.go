@@ -28,9 +28,7 @@ var (
 		Traceable(v command.View, guest core.ID) (bool, error)
 		Reported(v command.View, guest core.ID) (bool, error)
 		LastIncidents(v command.View) (map[core.ID]core.Instant, error)
-		MayInvite(v command.View, p *core.Person) error
 		KeptFromGuests(v command.View) []core.ID
-		BooksLate(v command.View, guests []core.ID, nights core.Range) (bool, error)
 	} = safety.Guards{}
 )
 
@@ -212,7 +210,7 @@ func (f *finder) check(ctx context.Context, h *bookings.RoomHit, row command.Roo
 			return err
 		}
 	}
-	h.Findings = p.Check((rooms.Untold | rooms.LevelNeverSuggest | rooms.LevelWarn) &^ rooms.RequestFindings.If(!f.search.Suggest))
+	h.Findings = p.Check((rooms.Untold | rooms.Traceable | rooms.LevelNeverSuggest | rooms.LevelWarn) &^ rooms.RequestFindings.If(!f.search.Suggest))
 	h.HostAway, h.Trip = h.Findings.Has(rooms.HostAway), p.Trip()
 	if len(f.search.For) == 0 { // browsing decrypts no incidents, and the room's page gives its warnings
 		return nil

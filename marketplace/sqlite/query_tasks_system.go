@@ -92,9 +92,6 @@ func (a *asking) readMembers(ctx context.Context, rows *today.Rows) (err error) 
 		}
 		m.Stored[r.Device] = seq
 	}
-	if m.Erased, err = a.erasedMembers(ctx); err != nil {
-		return err
-	}
 	if m.Void, err = a.voidEntries(ctx); err != nil {
 		return err
 	}
@@ -111,19 +108,6 @@ func (a *asking) readMembers(ctx context.Context, rows *today.Rows) (err error) 
 		m.Kept, err = a.keptBy(ctx, gone)
 	}
 	return err
-}
-
-// erasedMembers returns when each was erased.
-func (a *asking) erasedMembers(ctx context.Context) (map[core.ID]core.Instant, error) {
-	all := map[core.ID]core.Instant{}
-	const query = "SELECT m.person, min(e.clock) FROM member_erased m CROSS JOIN entry e ON e.id = m.entry GROUP BY m.person"
-	return all, a.each(ctx, query, nil, func(scan scanner) error {
-		var person core.ID
-		var at core.Clock
-		err := scan(&person, &at)
-		all[person] = at.Instant()
-		return err
-	})
 }
 
 // voidEntries returns a lost device's recent entries about membership that witnesses held but its remover did not.

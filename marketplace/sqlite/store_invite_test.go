@@ -9,7 +9,6 @@ import (
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/members"
-	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/marketplace/sqlite/storetest"
 	"settle.example/settle/sync/identity"
@@ -101,23 +100,6 @@ func TestInviteIsRefused(t *testing.T) {
 	if length(t, s) != before {
 		t.Error("an invitation that was refused is in the log")
 	}
-}
-
-func TestAnInvitationFromBeforeAStopIsReportedUntilItIsWithdrawn(t *testing.T) {
-	t.Parallel()
-	p := storetest.NewPlan(t)
-	importSignUps(p, signUpForm)
-	room := roomAt(p, "4 Invented")
-	moveGuestTo(p, room.ID)
-	storetest.Must(p.Founder.Invite(t.Context(), members.InvitePerson{Person: room.Owner}))
-	p.Do(p.Lead, safety.StopPlacements{Subject: room.Owner})
-	p.Equal(p.Page(p.Lead).Traceable, true)
-	expect.Contains(t, invitedTasks(p, p.Founder)[0].Why, "Adaeze Nwosu")
-	expect.Len(t, invitedTasks(p, p.Lead), 0)
-	p.Do(p.Founder, invitedTasks(p, p.Founder)[0].Ways()[0].Do)
-	p.Equal(p.Page(p.Lead).Traceable, false)
-	p.Do(p.Lead, safety.StopPlacements{Subject: p.Room}) // whose host already had a computer
-	expect.Len(t, invitedTasks(p, p.Founder), 1)
 }
 
 func TestAnInvitationDoesNotGuessBetweenHostsWithOneName(t *testing.T) {

@@ -626,10 +626,6 @@ var safetyDraws = []commandDraw{
 		defer s.by(s.coordinator)
 		return safety.ResumePlacements{Subject: s.memberWho(func(c *colleague) bool { return c.stopped }).id, Note: s.words()}
 	}),
-	draw(func(s *scene) safety.RemoveComputers {
-		defer s.by(s.coordinator)
-		return safety.RemoveComputers{Subject: s.memberWho(func(c *colleague) bool { return c.stopped && hasComputer(c) }).id}
-	}),
 	draw(func(s *scene) safety.Report {
 		return safety.Report{Booking: s.stayWithHost().ID, Kind: anyOf(s.week, safety.Kinds()[:2]...), Text: s.words()}
 	}).repeated(2),

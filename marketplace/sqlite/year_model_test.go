@@ -274,12 +274,6 @@ func (w *week) noteMember(command command.Command, r command.Receipt) {
 		w.record(c.Person).left = true
 	case members.RevokeDevice:
 		w.noteLeaver(w.authorOf(&core.Entry{Ref: core.Ref{Device: c.Device}}).id)
-	case safety.RemoveComputers:
-		for _, row := range storetest.Must(w.coordinator.store.Computers(w.t.Context())) { // a stop can cover a household
-			if owner := w.authorOf(&core.Entry{Ref: core.Ref{Device: row.Device}}); row.Revoked {
-				owner.removed = true
-			}
-		}
 	case merge.Merge:
 		keep, other := w.record(c.Keep), w.record(c.Duplicate)
 		for _, p := range where(w.matches(), func(p weekMatch) bool { return p.offer.Facts.Volunteer == other.id }) {

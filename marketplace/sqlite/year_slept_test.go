@@ -224,7 +224,7 @@ func (w *week) doOffline(by *colleague, command command.Command, booking core.ID
 func (w *week) hearOf(command command.Command) {
 	about := valuesIn[core.ID](command)
 	switch command.(type) {
-	case members.RevokeDevice, leaver.Leave, safety.RemoveComputers:
+	case members.RevokeDevice, leaver.Leave:
 		for _, b := range w.stays() {
 			about = append(about, b.ID)
 		}

@@ -1,8 +1,6 @@
 package today
 
 import (
-	"slices"
-
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
@@ -51,9 +49,6 @@ func (r *reader) eachInCare(f arrivals.GapFilter, list func(*arrivals.Journey, [
 	for _, j := range r.rows.Journeys {
 		if j.InCare && j.MayTick {
 			listed[j.Arrival] = true
-			if len(r.rows.Safety.Privacy.Beds) > 0 {
-				j.Gaps = slices.DeleteFunc(slices.Clone(j.Gaps), func(g command.Gap) bool { return isSameBed(r.rows.Safety.Privacy, g) })
-			}
 			list(r.withRequests(j.Journey), j.Gaps)
 		}
 	}

@@ -72,8 +72,6 @@ func (r *reader) concernsReader(g *Gap) bool {
 		return r.responsibleFor(g.Org) && g.AgreedBy != "" && !r.responsibleFor(g.AgreedBy)
 	case r.isLeftToCall(g):
 		return false
-	case isSameBed(r.rows.Safety.Privacy, g.Gap):
-		return false
 	case r.responsibleFor(g.Org), !isMissing(g.Kind) && r.responsibleFor(g.AgreedBy):
 		return true
 	}
@@ -132,8 +130,8 @@ func misleadsDriver(g command.Gap) bool {
 	return g.Kind == core.GapPickup && g.Cause == command.CauseMoved
 }
 
-// arrivalTasks returns a task for each gap, for the arrival's own page.
-func arrivalTasks(src Source, arrival core.ID, gaps []command.Gap) []command.Task {
+// ArrivalTasks returns a task for each gap, for the arrival's own page.
+func ArrivalTasks(src Source, arrival core.ID, gaps []command.Gap) []command.Task {
 	r := newReader(src, nil)
 	gaps = withTasks(gaps)
 	for i, g := range gaps {

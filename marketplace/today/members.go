@@ -28,7 +28,6 @@ func (r *reader) findMemberTasks() {
 	r.findRemovedCallers()
 	r.findRemovedKeepers()
 	r.findSilentNodes()
-	r.findNeedlessCopies()
 }
 
 func (r *reader) findReusedInvitations() {

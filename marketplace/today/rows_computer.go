@@ -72,7 +72,6 @@ type Members struct {
 	Outsiders []Outsider
 	Callers   map[core.DeviceID]*core.Entry // reports of removed computers that tried to connect
 	Kept      []command.KeptRecords
-	Erased    map[core.ID]core.Instant
 }
 
 // VoidEntry is an entry about membership that has no effect because its computer was removed.

@@ -21,6 +21,7 @@ const (
 	taskReportCorrected  core.TaskKind = "report_corrected"
 	taskMoveGuest        core.TaskKind = "move_guest"
 	taskReplaceVolunteer core.TaskKind = "replace_volunteer"
+	taskCheckMove        core.TaskKind = "check_moved_guest"
 	taskAwaitStops       core.TaskKind = "await_stops"
 	taskConfirmComputer  core.TaskKind = "confirm_computer"
 	taskReplaceContact   core.TaskKind = "replace_contact"
@@ -168,9 +169,6 @@ func (r *reader) moveGuestText(x *safety.Displaced) text {
 			end = command.Way{Label: "Record departure", Do: bookings.MarkLeft{Booking: b.ID}, Open: true}
 		}
 		return r.endingText(t, x, end)
-	case !plan.Asked.IsZero() && r.isExposed(plan.Guests[0]):
-		t.also = sentences(fmt.Sprintf("The request for %s could be traced, so choose a different host if they must not be found.",
-			quoted(other.RoomTitle)), t.also)
 	case other.State == core.StateAccepted && !plan.Asked.IsZero():
 		t.also = sentences(fmt.Sprintf("The host of %s has accepted.", quoted(other.RoomTitle)), t.also)
 		t.ways = []command.Way{{Label: "Confirm new booking", Do: bookings.ConfirmBooking{Booking: other.Booking}}}
@@ -199,6 +197,35 @@ func (r *reader) moveGuestText(x *safety.Displaced) text {
 		}
 	}
 	return t
+}
+
+// arrangeByPhone is the next step for a guest whose booking could be traced.
+const arrangeByPhone = "Arrange a bed by phone, without requesting or blocking the room in Settle."
+
+const whyByPhone = bookings.TraceWarning + " " + bookings.TraceEnds + " Ask the new host not to tell anyone where the guest is."
+
+// asksForRoom reports whether a way would put a new room on record.
+func asksForRoom(w command.Way) bool {
+	switch w.Do.(type) {
+	case bookings.RequestBooking, bookings.CallHosts:
+		return true
+	}
+	return false
+}
+
+func (r *reader) findLaterDepartures() {
+	for _, x := range r.rows.Safety.Lengthened {
+		if !r.responsibleFor(x.Org) {
+			continue
+		}
+		r.add(task{kind: taskCheckMove, about: x.Guest}, func() text {
+			return text{
+				title:  fmt.Sprintf("A stopped host has recorded that %s left on %s", r.ArrivalName(x.Guest), x.Booking.LeftOn.Long()),
+				detail: "Correct the date if it is wrong, or the host will be owed rent until then.",
+				ways:   []command.Way{{Label: "Record departure", Do: bookings.MarkLeft{Booking: x.Booking.ID}, Open: true}},
+			}
+		})
+	}
 }
 
 // endingText offers the way to end a booking only to someone who may.
@@ -267,7 +294,7 @@ func (r *reader) findStopTasks() {
 	if instead := attention.Oversight; instead.Advice != "" {
 		r.addWorded(task{kind: taskNoOversight, urgent: true}, text{
 			title: "No coordinator can help with the stopped placements", detail: instead.Advice, also: instead.Appoint,
-			why: "Only a coordinator who is not involved can remove a stopped person’s computers or resume placements. " +
+			why: "Only a coordinator who is not involved can resume placements. " +
 				"The present coordinators will see any new appointment, and any use of the recovery file. " +
 				"If only they have that file, leave it to the safeguarding team to ask for it.",
 		})
@@ -334,17 +361,6 @@ func (r *reader) replaceContactText(role arrivals.NameTeam, detail string) text 
 
 // maxNamed keeps a task readable when a stopped lead had hundreds of guests.
 const maxNamed = 10
-
-func (r *reader) listArrivals(arrivals []core.ID) string {
-	var names []string
-	for _, id := range arrivals[:min(len(arrivals), maxNamed)] {
-		names = append(names, r.ArrivalName(id))
-	}
-	if more := len(arrivals) - maxNamed; more > 0 {
-		names = append(names, plural.Of(more, "other"))
-	}
-	return plural.And(names)
-}
 
 func (r *reader) confirmComputerText(person core.ID) text {
 	t := text{

@@ -17,7 +17,7 @@ func (r *reader) findStayTasks(b booking) {
 	r.findOwnAnswer(b)
 	r.findStayToEnd(b)
 	confirmed, from := b.State == core.StateConfirmed, b.Dates.From
-	if confirmed && from < r.today && !r.stillToCome(b.ID) && !isBookedLate(r.rows.Safety.Privacy, b.ID) {
+	if confirmed && from < r.today && !r.stillToCome(b.ID) {
 		r.addArrival(b)
 	}
 	if !b.ArrivedOn.IsZero() && b.LeftOn.IsZero() && b.Dates.To <= r.today && b.State != core.StateConflict && !r.staysOn(b) {

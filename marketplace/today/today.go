@@ -157,7 +157,7 @@ var finders = []func(*reader){
 	(*reader).findHandoverTasks, (*reader).findAccessTasks, (*reader).findRentChanges, (*reader).findBackupTasks,
 	(*reader).findHostsInTeams,
 	(*reader).findOwnGuests, (*reader).findUncountedNights,
-	(*reader).findUndoneBookings, (*reader).findHeldUpBookings, (*reader).findDoubtfulBeds, (*reader).findCopyTasks,
+	(*reader).findUndoneBookings, (*reader).findHeldUpBookings, (*reader).findDoubtfulBeds, (*reader).findLaterDepartures,
 }
 
 // AgendaOf works out the tasks of the person whom src views.

@@ -181,7 +181,7 @@ func (s *screen) alternative(h bookings.RoomHit, guest bool) fyne.CanvasObject {
 		words.Add(xwidget.NewText(xwidget.Muted, h.Clearance.Warning()))
 	}
 	parts := []fyne.CanvasObject{xwidget.Grow(words)}
-	if guest && !isTraceable(h) { // the room's own page explains the risk before it sends a request
+	if guest && !isTraceable(h) { // a request would be refused
 		parts = append(parts, compact("Request room", func() { s.askFor(h) }))
 	}
 	return xwidget.Row(look.Space16, parts...)

@@ -15,7 +15,6 @@ import (
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/imports"
 	"settle.example/settle/marketplace/imports/intake"
-	"settle.example/settle/marketplace/safety"
 )
 
 var peopleKind = kind{
@@ -162,22 +161,13 @@ func (s *screen) inviteCard() fyne.CanvasObject {
 }
 
 func (s *screen) askToInvite() {
-	plan := s.plan
-	ui.LoadOrFail(s.desk, new(ui.Latest), func(ctx context.Context) (safety.CopyNotice, error) {
-		people, err := plan.Members(ctx, s.store)
-		if err != nil {
-			return safety.CopyNotice{}, err
-		}
-		return safety.Read(ctx, s.store, safety.CopyNoticeForList, people)
-	}, func(n safety.CopyNotice) {
-		s.desk.Ask(ui.Question{
-			Title: n.Question, Verb: "Choose where to save", Keep: "Cancel",
-			Body: n.Text + "\n\nSettle will save a file with an invitation code for each person. " +
-				"Keep the file private, because anyone with a code can use it to join as that person. " +
-				"People who already use Settle or have a valid invitation are not included.",
-		}, func() {
-			s.desk.Save("Save the invitations", "invitations.csv", s.invite)
-		})
+	s.desk.Ask(ui.Question{
+		Title: "Save invitations for everyone in this list?", Verb: "Choose where to save", Keep: "Cancel",
+		Body: "Settle will save a file with an invitation code for each person. " +
+			"Keep the file private, because anyone with a code can use it to join as that person. " +
+			"People who already use Settle or have a valid invitation are not included.",
+	}, func() {
+		s.desk.Save("Save the invitations", "invitations.csv", s.invite)
 	})
 }
 

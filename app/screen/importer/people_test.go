@@ -18,7 +18,7 @@ func TestAFormAddsEachPersonAndRoomOnceAndOffersInvitations(t *testing.T) {
 	uitest.Press(t, desk, "Import all")
 	desk.SayYes, desk.Pick = true, filepath.Join(t.TempDir(), "invitations.csv")
 	uitest.Press(t, desk, "Save invitations")
-	expect.Equal(t, desk.Asked[0].Title, "Give everyone in this list a copy of the records?")
+	expect.Equal(t, desk.Asked[0].Title, "Save invitations for everyone in this list?")
 	uitest.Wants(t, desk.Page(), "Saved 1 invitation")
 	codes, err := os.ReadFile(desk.Pick)
 	expect.NoError(t, err)

@@ -150,11 +150,8 @@ func totals(m *payment.Month) string {
 }
 
 // notices returns one banner with all that the reader must know before paying, or none.
-func notices(m *payment.Month, unbooked string) []fyne.CanvasObject {
+func notices(m *payment.Month) []fyne.CanvasObject {
 	kind, all := xwidget.BannerInfo, slices.Concat(m.Warnings(), m.ListNotes())
-	if unbooked != "" {
-		all = append(all, unbooked)
-	}
 	const mostChecks = 3
 	checks := m.Checks()
 	for _, c := range checks[:min(len(checks), mostChecks)] {
@@ -169,7 +166,7 @@ func notices(m *payment.Month, unbooked string) []fyne.CanvasObject {
 	if others := m.OtherMonths(); others != "" {
 		all = append(all, others)
 	}
-	if m.Warnings() != nil || unbooked != "" || checks != nil {
+	if m.Warnings() != nil || checks != nil {
 		kind = xwidget.BannerWarning
 	}
 	if changeCanWait(m.Progress()) {

@@ -21,7 +21,6 @@ import (
 	"settle.example/settle/marketplace/notice/thanks"
 	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/privacy/accesslog"
-	"settle.example/settle/marketplace/safety"
 )
 
 // Data is what the page reads.
@@ -37,11 +36,10 @@ type Data interface {
 }
 
 type pageData struct {
-	behind   string // a warning
-	unbooked string // a warning
-	facts    bookings.PaymentFacts
-	month    *payment.Month
-	orgs     []members.OrgRow
+	behind string // a warning
+	facts  bookings.PaymentFacts
+	month  *payment.Month
+	orgs   []members.OrgRow
 }
 
 type screen struct {
@@ -119,8 +117,7 @@ func (s *screen) load() {
 		}
 		standing, _ := s.data.Delivery(ctx) // advice must not get in the way of the list
 		d.behind = standing.BeforeExport()
-		d.unbooked, err = safety.ReadAll(ctx, s.data, safety.UnbookedWarning(d.month.Org, d.month.Days))
-		return d, err
+		return d, nil
 	}, func(d pageData, err error) {
 		defer s.page.Refresh()
 		actions := []fyne.CanvasObject{xwidget.NewIconButton(xwidget.Secondary, look.IconArrowLeft, "Back", s.desk.Back)}
@@ -144,7 +141,7 @@ func (s *screen) load() {
 		s.header.SetTitle("Rent owed", totals(shown))
 		s.header.SetActions(append(actions, s.monthActions()...)...)
 		s.rows = rowsOf(shown)
-		s.above.Objects = append([]fyne.CanvasObject{s.choices()}, notices(shown, d.unbooked)...)
+		s.above.Objects = append([]fyne.CanvasObject{s.choices()}, notices(shown)...)
 		if !s.hasEndedMonth() { // so there is no list of months to say it
 			s.warnOfUncheckedMonths()
 		}

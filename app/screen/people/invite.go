@@ -109,14 +109,14 @@ func (s *screen) send(c members.InvitePerson, name string, roles core.Roles, at 
 
 // invite invites another computer of a member.
 func (s *screen) invite(r *query.MemberRow) {
-	ui.LoadOrFail(s.desk, &s.opening, func(ctx context.Context) (safety.CopyNotice, error) {
-		return safety.Read(ctx, s.data, safety.CopyNoticeForMember, r.Person.ID)
-	}, func(n safety.CopyNotice) {
-		s.askToInvite(r, n)
+	ui.LoadOrFail(s.desk, &s.opening, func(ctx context.Context) (string, error) {
+		return safety.Read(ctx, s.data, safety.RemovalWarning, r.Person.ID)
+	}, func(removal string) {
+		s.askToInvite(r, removal)
 	})
 }
 
-func (s *screen) askToInvite(r *query.MemberRow, n safety.CopyNotice) {
+func (s *screen) askToInvite(r *query.MemberRow, removal string) {
 	v := s.newInvitation()
 	title := "Add a computer for " + nameOf(*r)
 	if r.This {
@@ -124,8 +124,8 @@ func (s *screen) askToInvite(r *query.MemberRow, n safety.CopyNotice) {
 	} else if len(r.Devices) == 0 {
 		title = "Invite " + nameOf(*r) + " to Settle"
 	}
-	if n.Question != "" {
-		v.box.Add(xwidget.NewBanner(xwidget.BannerInfo, n.Question, n.Text))
+	if removal != "" {
+		v.box.Add(xwidget.NewBanner(xwidget.BannerInfo, "", removal))
 	}
 	if !r.This {
 		v.box.Add(s.whoGetsAccess(*r))
@@ -168,13 +168,13 @@ func (m *memberList) addAs(known members.InvitePerson) {
 	contact := listing.NewContactFields("")
 	contact.Phone.Label, contact.Email.Label, contact.Email.Hint = "Phone (optional)", "Email (optional)", ""
 	reach := xwidget.Columns(2, 160, look.Space16, contact.Phone.WithKey("phone"), contact.Email.WithKey("email"))
-	how, notice := v.askHow(name, held, func(way string) {
+	how := v.askHow(held, func(way string) {
 		leads := m.s.desk.Me().Roles.Has(core.RoleLead | core.RoleCoordinator) // only they keep contact details
 		reach.Hidden = way != withoutOne || !leads || rolesIn(held)&^members.ImportedRoles != 0
 	})
 	way := xwidget.NewField("How will they take part?", "", how)
 	left := xwidget.VBox(look.Space8, named.WithKey("name"), at.WithKey("org"), as.WithKey("roles"))
-	right := xwidget.VBox(look.Space16, way, reach, notice, v.more, v.warning)
+	right := xwidget.VBox(look.Space16, way, reach, v.more, v.warning)
 	f := ui.ActForm{
 		Title: "Add a person", Verb: "Add person", Cancel: "Cancel", Box: v.box, Fields: v.fields(),
 		Content: []fyne.CanvasObject{xwidget.Columns(2, 400, look.Space24, left, right)},
@@ -200,7 +200,6 @@ func (m *memberList) addAs(known members.InvitePerson) {
 		require(named, strings.TrimSpace(name.Text()) == "", "Enter their name.")
 		require(at, org.Value() == "", "Select the organisation they work for.")
 		require(as, rolesIn(held) == 0, "Select at least one role.")
-		require(way, how.Value() == "" && safety.CopyIsOptional(rolesIn(held)), "Select how they will take part.")
 		c := members.InvitePerson{Name: name.Text(), Org: org.Value(), Roles: rolesIn(held)}
 		if !fine {
 			failed(nil)
@@ -226,33 +225,22 @@ func (m *memberList) addAs(known members.InvitePerson) {
 	closing = f.ShowClosable(m.s.desk)
 }
 
-// askHow returns the choice of a computer, with what it gives. Only a role that needs one has it preselected.
-func (v *invitation) askHow(name *xwidget.TextField, roles *xwidget.CheckGroup, changed func(way string)) (*xwidget.RadioGroup, fyne.CanvasObject) {
+// askHow returns the choice of whether they use a computer.
+func (v *invitation) askHow(roles *xwidget.CheckGroup, changed func(way string)) *xwidget.RadioGroup {
 	how := xwidget.NewRadioGroup([]xwidget.Option{
 		{Value: withComputer, Label: "In Settle, on their own computer", Note: "you will get an invitation to give them"},
-		{Value: withoutOne, Label: "By email or phone", Note: "a lead records their replies, and they get no copy of the records"},
+		{Value: withoutOne, Label: "By email or phone", Note: "a lead records their replies"},
 	}, nil)
-	notice, chosen := xwidget.NewBanner(xwidget.BannerInfo, "", ""), ""
+	how.SetValue(withComputer)
 	update := func() {
-		how.SetValue(chosen)
-		if chosen == "" && !safety.CopyIsOptional(rolesIn(roles)) {
-			how.SetValue(withComputer)
-		}
-		n := safety.CopyNoticeForNew(name.Text(), rolesIn(roles))
-		notice.Set(xwidget.BannerInfo, n.Question, n.Text)
-		notice.Hidden = n.Question == "" || chosen == withoutOne
-		v.hide(chosen == withoutOne)
-		changed(chosen)
+		v.hide(how.Value() == withoutOne)
+		changed(how.Value())
 		v.box.Refresh()
 	}
-	how.OnChanged = func(o xwidget.Option) {
-		chosen = o.Value
-		update()
-	}
-	name.OnChanged = func(string) { update() }
+	how.OnChanged = func(xwidget.Option) { update() }
 	roles.OnChanged = func([]string) { update() }
 	update()
-	return how, notice
+	return how
 }
 
 // addAsked opens the form for the person whom the route names, once.

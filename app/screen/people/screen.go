@@ -401,8 +401,8 @@ func (s *screen) Help() []ui.HelpSection {
 		{Heading: "Computers", Body: "Select a person’s name to see their computers and when each one last connected. " +
 			"Remove any computer that is lost or no longer used. Work already done on it will be kept, and guests will " +
 			"keep their bookings."},
-		{Heading: "Who holds a copy", Body: "Every computer that joins holds every booking, without guests’ names or addresses. " +
-			"To list them, select “Holds a copy” instead of “All roles”. A removed computer keeps what it had, and an " +
+		{Heading: "Who holds a copy", Body: "A host’s or volunteer’s computer only holds their own records. Other computers hold every booking. " +
+			"To list them all, select “Holds a copy” instead of “All roles”. A removed computer keeps what it had, and an " +
 			"invitation file can include the records."},
 		{Heading: "A second computer", Body: "Select the person’s name, then select “Add a computer”. Do not add them as a new " +
 			"person. Check that it was really them who asked."},

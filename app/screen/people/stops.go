@@ -81,15 +81,6 @@ func (s *screen) stopRow(stop *safety.Stop) fyne.CanvasObject {
 	if !stop.MayResume {
 		return words
 	}
-	var ways []command.Way
-	for _, x := range s.safety.attention.Invited {
-		if x.Remove.Do == (safety.RemoveComputers{Subject: subject}) {
-			ways = append(ways, x.Remove)
-		}
-	}
-	if len(ways) > 0 {
-		words.Add(xwidget.Inset(look.Space8, 0, 0, 0, xwidget.Flow(look.Space8, ui.WayButtons(s.desk, ways)...)))
-	}
 	acts := xwidget.VBox(2, ui.CompactButton(xwidget.Secondary, "Resume placements", func() { askResume(s.desk, s.data, subject, stop.Name) }))
 	if i := slices.IndexFunc(s.safety.incidents, func(x safety.Incident) bool { return x.Stopped == subject }); i >= 0 {
 		to := ui.ToID(ui.PageIncident, s.safety.incidents[i].ID)

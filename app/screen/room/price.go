@@ -1,8 +1,6 @@
 package room
 
 import (
-	"slices"
-
 	"fyne.io/fyne/v2"
 
 	"settle.example/settle/app/look"
@@ -16,8 +14,7 @@ import (
 
 // price is the card of the rent by week, by night and for the stay, compared with the area average and the cap.
 type price struct {
-	card   *xwidget.Card
-	agreed []core.Range // see [arrivals.ArrivalDetail.BedsToBook]
+	card *xwidget.Card
 
 	week, night, dates, total *xwidget.Text
 	free                      *xwidget.Tag
@@ -73,7 +70,6 @@ func (p *price) show(d rooms.RoomDetail, dates core.Range, now core.Instant, off
 func (p *price) showFree(d *rooms.RoomDetail, dates core.Range, now core.Instant) {
 	placement := bookings.PlacementIn(d, dates, now)
 	found, trouble := placement.Check(rooms.LevelRefuse&^rooms.ListingFindings|rooms.HostAway|rooms.DaysAway), ""
-	found &^= rooms.WaivableFindings.If(slices.ContainsFunc(p.agreed, dates.Overlaps))
 	found &^= rooms.TooSoon.If(found.Has(rooms.LevelRefuse &^ rooms.TooSoon)) // a phone call would not help
 	if found.Has(rooms.LevelRefuse) {
 		trouble = core.Sentence(placement.Refusal(found))

@@ -145,7 +145,7 @@ func (s *screen) loadWhom() {
 	},
 		func(a arrivals.ArrivalDetail, err error) {
 			if err == nil {
-				s.arrival, s.price.agreed = &a.ArrivalRow, a.BedsToBook
+				s.arrival = &a.ArrivalRow
 				if s.loaded {
 					s.showPrice()
 				}

@@ -90,12 +90,12 @@ func (c *InviteCmd) Run(e *cli.Env) error {
 		if err := warnOfAccess(e, s, me, command, person); err != nil {
 			return err
 		}
-		notice, err := safety.Read(e.Ctx, s, safety.CopyNoticeForMember, person)
+		removal, err := safety.Read(e.Ctx, s, safety.RemovalWarning, person)
 		if err != nil {
 			return err
 		}
-		if notice.Question != "" {
-			e.Say("%s", cli.OneLine(notice.String()))
+		if removal != "" {
+			e.Say("%s", cli.OneLine(removal))
 		}
 		out := invitationOut{core.SubjectOf(ref).String(), person.String(), i.Person, c.Out, code, cli.InstantText(command.Until), []string{}}
 		for _, a := range i.Addresses {

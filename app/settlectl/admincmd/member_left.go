@@ -6,7 +6,6 @@ import (
 
 	"settle.example/settle/app/settlectl/cli"
 	"settle.example/settle/marketplace/command"
-	"settle.example/settle/marketplace/computer"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/members/leaver"
@@ -55,7 +54,7 @@ func (c *memberLeftCmd) Run(e *cli.Env) error {
 			if _, err := s.Do(e.Ctx, leave); err != nil {
 				return err
 			}
-			cli.RemindOfFolder(e, s, computer.RemoveFolderAccess)
+			cli.RemindOfFolder(e, s)
 		}
 		out := leftOut{leave.Person.String(), plan.Name, cli.IDText(leave.Successor), cli.OrEmpty(plan.Steps), cli.OrEmpty(plan.Warnings), c.DryRun}
 		return e.Answer(out, out.show)

@@ -4,7 +4,6 @@ import (
 	"settle.example/settle/app/settlectl/cli"
 	"settle.example/settle/internal/written"
 	"settle.example/settle/marketplace/command"
-	"settle.example/settle/marketplace/computer"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/sqlite"
@@ -42,7 +41,7 @@ func (c *RevokeCmd) Run(e *cli.Env) error {
 		if _, err := e.Do(s, revoke); err != nil {
 			return err
 		}
-		cli.RemindOfFolder(e, s, computer.RemoveFolderAccess)
+		cli.RemindOfFolder(e, s)
 		rows, err := s.Members(e.Ctx)
 		if err != nil {
 			return err

@@ -55,8 +55,8 @@ func WarnOfDroppedValues(e *Env, choices *written.MergeChoices) {
 }
 
 // RemindOfFolder follows a removal.
-func RemindOfFolder(e *Env, s *sqlite.Store, advice string) {
+func RemindOfFolder(e *Env, s *sqlite.Store) {
 	if path, _ := s.Setting(e.Ctx, computer.SettingFolder); path != "" { // the removal itself has been saved
-		e.Warn(advice)
+		e.Warn(computer.RemoveFolderAccess)
 	}
 }

@@ -222,8 +222,6 @@ func CommandLine(c command.Command) string {
 		return ShellLine("arranged", ShortID(c.Guest), c.Kind.String(), "--confirm")
 	case safety.ConfirmComputers:
 		return ShellLine("placements confirm-computer", ShortID(c.Person))
-	case safety.RemoveComputers:
-		return ShellLine("placements remove-computers", ShortID(c.Subject))
 	case command.Batch:
 		var lines []string
 		for _, each := range c.Commands {

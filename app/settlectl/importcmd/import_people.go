@@ -11,7 +11,6 @@ import (
 	"settle.example/settle/internal/disk"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/imports/intake"
-	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -53,14 +52,7 @@ func (c *PeopleCmd) invite(e *cli.Env, s *sqlite.Store, p *intake.Plan, a *impor
 		return err
 	}
 	job.HasFolder = shared != ""
-	notice, err := safety.Read(e.Ctx, s, safety.CopyNoticeForList, job.People)
-	if err != nil {
-		return err
-	}
 	n, err := job.Run(e.Ctx, s)
-	if n > 0 {
-		e.Say("%s", cli.OneLine(notice.String()))
-	}
 	if err != nil {
 		e.Say("The people have been imported, but not all of them have been invited. Run this command again to invite the rest.")
 	}

@@ -5,7 +5,6 @@ import (
 
 	"settle.example/settle/app/settlectl/cli"
 	"settle.example/settle/marketplace/command"
-	"settle.example/settle/marketplace/computer"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite"
@@ -18,7 +17,6 @@ type PlacementsCmd struct {
 	Stopped placementsStoppedCmd `cmd:"" help:"List the people and rooms whose placements are stopped."`
 	Resumed placementsResumedCmd `cmd:"" help:"List the stops that have ended, with their notes. Only coordinators can see these."`
 
-	RemoveComputers placementsRemoveCmd  `cmd:"" help:"Remove the computers and invitations of everyone a stop covers, so that they get no more bookings. They will notice. Only coordinators can do this."`
 	ConfirmComputer placementsConfirmCmd `cmd:"" help:"Confirm that a lead really has the computer that a stopped or reported person added for them."`
 }
 
@@ -225,67 +223,4 @@ func (c *placementsConfirmCmd) Run(e *cli.Env) error {
 			p.Printf("The computer has been confirmed. It will get the records when it next connects.\n")
 		})
 	})
-}
-
-type placementsRemoveCmd struct {
-	subjectArg
-	DryRun bool `help:"Show what will happen without saving anything."`
-}
-
-// Run removes their computers. It asks first at a terminal, and a script only gets the warning.
-func (c *placementsRemoveCmd) Run(e *cli.Env) error {
-	return e.WithStore(func(s *sqlite.Store, _ command.Me) error {
-		id, err := c.subject(e, s)
-		if err != nil {
-			return err
-		}
-		stop, err := safety.Read(e.Ctx, s, stopOn, id)
-		if err != nil {
-			return err
-		}
-		remove := safety.RemoveComputers{Subject: stop.Subject()}
-		warning, err := safety.Read(e.Ctx, s, removalWarning, remove)
-		if err != nil {
-			return err
-		}
-		e.Say("%s", cli.OneLine(warning))
-		result := "Nothing has been removed. To continue, leave out --dry-run."
-		if !c.DryRun {
-			if err := c.remove(e, s, remove); err != nil {
-				return err
-			}
-			result = "Their access has been removed. Other computers will block them as soon as they receive this change."
-		}
-		return e.Answer(struct {
-			stopOut
-			Removed bool `json:"removed"`
-		}{stopRow(stop), !c.DryRun}, func(p *cli.Paper) { p.Printf("%s\n", result) })
-	})
-}
-
-func (*placementsRemoveCmd) remove(e *cli.Env, s *sqlite.Store, c safety.RemoveComputers) error {
-	if cli.AtTerminal() {
-		if err := e.Confirm("Do you want to continue?", "Nothing has been removed."); err != nil {
-			return err
-		}
-	}
-	if _, err := e.Do(s, c); err != nil {
-		return err
-	}
-	cli.RemindOfFolder(e, s, computer.RemoveFolderAccessNow)
-	return nil
-}
-
-// removalWarning returns what to read before a removal, or its refusal.
-func removalWarning(v command.View, c safety.RemoveComputers) (string, error) {
-	if _, err := c.Decide(v); err != nil {
-		return "", err
-	}
-	attention, err := safety.AttentionOf(v, nil)
-	for _, x := range attention.Invited {
-		if x.Remove.Do == c {
-			return x.Remove.Say, err
-		}
-	}
-	return "", err
 }

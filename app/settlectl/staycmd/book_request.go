@@ -59,9 +59,6 @@ func (c *bookRequestCmd) Run(e *cli.Env) error {
 				return err
 			}
 		}
-		if err := confirmTraceable(e, s, request.Arrivals); err != nil {
-			return err
-		}
 		if request.Told, err = c.tellHost(e, s, request); err != nil {
 			return err
 		}
@@ -133,19 +130,6 @@ func printOwnBooking(e *cli.Env, s *sqlite.Store, id core.ID) error {
 	}
 	e.Warned = append(e.Warned, d.Cautions...) // they were said before booking, in other words
 	return printBooking(e, &d, "")
-}
-
-// confirmTraceable asks first, because a request cannot be taken off other computers. A script only gets the warning.
-func confirmTraceable(e *cli.Env, s *sqlite.Store, guests []core.ID) error {
-	traceable := func(id core.ID) bool {
-		d, err := s.ArrivalDetail(e.Ctx, id)
-		return err == nil && d.Traceable
-	}
-	if !cli.AtTerminal() || !slices.ContainsFunc(guests, traceable) {
-		return nil
-	}
-	e.WarnOnce(bookings.TraceWarning)
-	return e.Confirm("Do you still want to request this room?", "The room has not been requested.")
 }
 
 // mailto returns a ready message that asks the host to answer a request.

@@ -17,7 +17,6 @@ import (
 	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/privacy/accesslog"
 	"settle.example/settle/marketplace/report"
-	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -93,12 +92,8 @@ func (c *OwedCmd) Run(e *cli.Env) error {
 		if c.Months {
 			return printMonths(e, m)
 		}
-		unbooked, err := safety.ReadAll(e.Ctx, s, safety.UnbookedWarning(m.Org, m.Days))
-		if err != nil {
-			return err
-		}
 		standing, _ := s.Delivery(e.Ctx) // advice must not get in the way of the list
-		e.Warn(unbooked, standing.BeforeExport())
+		e.Warn(standing.BeforeExport())
 		if c.Copy {
 			return c.saveCopy(e, s, me, m)
 		}

@@ -303,7 +303,7 @@ func TestAYesThatWaitsForTheHostsComputerIsUnderWaiting(t *testing.T) {
 
 func TestAGuestWhoCouldBeTracedGetsABedWithoutARequest(t *testing.T) {
 	o := newOffice(t)
-	hana := o.Invite(o.helen, members.InvitePerson{Name: "Hana Host", Org: "RA2", Roles: core.RoleHost})
+	hana := o.Invite(o.helen, members.InvitePerson{Name: "Hana Host", Org: "RA2", Roles: core.RoleHost | core.RoleRegistrar})
 	first := o.request()
 	first.Room = o.addRoom(hana, core.ID{})
 	o.Do(o.helen, bookings.BookByPhone{Request: first})
@@ -311,10 +311,6 @@ func TestAGuestWhoCouldBeTracedGetsABedWithoutARequest(t *testing.T) {
 	o.open()
 	o.wants("07700 900111", bookings.TraceWarning, "not been approved")
 	uitest.Lacks(t, o.dialog().Content, "They said", bookcall.NoAnswer)
-	o.press("Book in Settle anyway")
-	o.wants(bookcall.SaidNo)
-
-	o.open()
 	o.press("Mark as arranged")
 	o.wants("Record a bed arranged elsewhere")
 	expect.Len(t, o.desk.Done, 0)

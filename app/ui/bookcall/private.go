@@ -27,11 +27,7 @@ func (s *booking) openPrivateCall() {
 		c.close()
 		ui.WayButton(s.desk, arrange).OnTapped()
 	})
-	anyway := quiet("Book in Settle anyway", func() {
-		c.close()
-		s.openBooking()
-	})
-	c.present(phoneTitle(s.host), xwidget.Foot(c.otherWays("Cancel", anyway), xwidget.ButtonRow(arranged)),
+	c.present(phoneTitle(s.host), xwidget.Foot(c.otherWays("Cancel"), xwidget.ButtonRow(arranged)),
 		xwidget.NewText(xwidget.Muted, s.name()+", for "+s.arrival.Name),
 		xwidget.NewText(xwidget.Strong, nights.String()+", "+s.d.Week.Week()),
 		xwidget.NewText(xwidget.Body, "Ask the host to keep these nights free, and not to tell anyone where the guest is."),

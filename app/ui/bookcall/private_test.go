@@ -18,7 +18,7 @@ func TestAnOrdinaryCallSavesNoRefusalOrMissedCallThatCouldBeTraced(t *testing.T)
 		o := newOffice(t)
 		stopped := o.Invite(o.helen, members.InvitePerson{Name: "Sam Stone", Org: "RA2", Roles: core.RoleVolunteer})
 		o.Do(o.helen, arrivals.NameTeam{Arrival: o.stay.Arrival, Role: core.TeamPastoral, Person: stopped.Person})
-		o.Do(o.helen, safety.StopPlacements{Subject: stopped.Person}) // his computer still gets every entry
+		o.Do(o.helen, safety.StopPlacements{Subject: stopped.Person})
 		bookcall.Open(o.desk, o.helen.Store, o.room, listing.Stay{Dates: o.stay.Dates}, nil)
 		o.press(label)
 		expect.Len(t, o.desk.Done, 0)

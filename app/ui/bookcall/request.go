@@ -134,7 +134,7 @@ func (f *request) showCost() {
 	f.ofGuests = placement.Cautions(found)
 	heading := "This room may not be suitable"
 	if found.Has(rooms.Traceable) {
-		heading = "This booking could be traced"
+		heading = "This room cannot be requested"
 	}
 	f.caution.Set(xwidget.BannerWarning, heading, strings.Join(f.ofGuests, "\n\n"))
 	f.caution.Hidden = len(f.ofGuests) == 0

@@ -136,7 +136,7 @@ func (c Conflict) room(desk ui.Desk, h bookings.RoomHit, best bool) fyne.CanvasO
 		xwidget.NewText(xwidget.Body, h.Week.Week()+", "+core.Rent(h.Week, left.Nights()).String()+" in total. "+c.costs(h)))
 	AddFitTags(words, h.Findings)
 	parts := []fyne.CanvasObject{xwidget.Grow(words)}
-	if c.Guest(desk.Me()) && !h.Findings.Has(rooms.Traceable) { // the room's own page explains that risk first
+	if c.Guest(desk.Me()) && !h.Findings.Has(rooms.Traceable) { // a request would be refused
 		ask := ui.CompactButton(xwidget.Secondary, "Request room", func() { c.Ask(desk, h) })
 		parts = append(parts, ask)
 	}

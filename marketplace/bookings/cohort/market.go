@@ -314,7 +314,7 @@ func (c *Choice) partiesOf(people []*Person) (all []party) {
 		p.wary = p.wary || rooms.MentionsAnimals(x.Personal.Note)
 	}
 	switch {
-	case slices.ContainsFunc(people, isTraceable) && (c.Counted || len(c.Arrivals) != len(people)): // a request cannot be taken off a disk
+	case slices.ContainsFunc(people, isTraceable):
 		p.held = "A booking could be traced by someone who must be kept away from them. See their task on the Home page"
 	case first.Moved && (c.Counted || len(c.Arrivals) == 0):
 		p.held = "They already have a booking for different dates. Ask that host to change the dates first"

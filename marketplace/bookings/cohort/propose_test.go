@@ -238,13 +238,13 @@ func TestReadyRoomsAreSharedAsReservesBeforeOthersAreUsed(t *testing.T) {
 	expect.Equal(t, second, first)
 }
 
-func TestAGuestWhoCouldBeTracedIsOnlyPlacedAlone(t *testing.T) {
+func TestAGuestWhoCouldBeTracedIsNotPlaced(t *testing.T) {
 	ada := person("Ada", 0, 28, 0)
 	ada.Traceable = true
 	market := cohort.Market{People: []cohort.Person{ada}, Rooms: []cohort.Room{room("Attic", 1, core.RoomFacts{})}}
 	expect.Contains(t, lines(market.Propose(t.Context(), cohort.Choice{}, nil))[0], "Ada: A booking could be traced")
 	alone := cohort.Choice{Arrivals: []core.ID{ada.Arrival}}
-	expect.Contains(t, lines(market.Propose(t.Context(), alone, nil))[0], "Ada in Attic: "+bookings.TraceWarning)
+	expect.Contains(t, lines(market.Propose(t.Context(), alone, nil))[0], "Ada: A booking could be traced")
 }
 
 func TestAProposalMentionsRoomsThatAwaitApproval(t *testing.T) {

@@ -174,7 +174,7 @@ func (l *layout) why(line *Line) string {
 // cautions returns the warnings that apply to the guests in any room.
 func (p *party) cautions() (says []string) {
 	anywhere := bookings.Placement{Room: &core.Room{}, Party: p.guests}
-	for _, caution := range anywhere.Cautions(anywhere.Check(rooms.Traceable | rooms.Reported)) {
+	for _, caution := range anywhere.Cautions(anywhere.Check(rooms.Reported)) {
 		says = append(says, strings.TrimSuffix(caution, "."))
 	}
 	return says

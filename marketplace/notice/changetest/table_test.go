@@ -56,9 +56,6 @@ var memberChanges = []row{
 	change("placements resume", harmless, stop, by(coordinator, func(s scene) safety.ResumePlacements {
 		return safety.ResumePlacements{Subject: s.member, Note: "It was someone else."}
 	})),
-	change("a stopped member's computer is removed", stopped, stop, by(coordinator, func(s scene) safety.RemoveComputers {
-		return safety.RemoveComputers{Subject: s.member}
-	})),
 	change("a member with no computer is stopped", stopped, stop).in(imported),
 	change("approval is withdrawn", unapproved, withdrawApproval),
 	change("approval is renewed", harmless, approve(0)),

@@ -1,6 +1,7 @@
 package storetest
 
 import (
+	"errors"
 	"fmt"
 	"regexp"
 	"strings"
@@ -87,12 +88,37 @@ func (k *KeptAway) Share() {
 	}
 }
 
-// Do runs a command, shares it and returns the ID of what it began.
+// Do runs a command, shares it and returns the ID of what it began. It makes a request even if that could be traced,
+// because the masks must still hide one.
 func (k *KeptAway) Do(s *sqlite.Store, c command.Command) core.ID {
 	k.T.Helper()
 	defer k.Share()
-	return Do(k.T, s, c).Began[0]
+	r, err := s.Do(k.T.Context(), c)
+	if _, traceable := errors.AsType[bookings.TraceError](err); traceable {
+		r, err = s.Do(k.T.Context(), DespiteStop(c))
+	}
+	expect.NoError(k.T, err, c)
+	return r.Began[0]
 }
+
+// DespiteStop returns a request as a lead makes it who has not heard of a stop, or has an earlier version.
+func DespiteStop(c command.Command) command.Command { return despiteStop{c} }
+
+type (
+	despiteStop    struct{ command.Command }
+	untracedView   struct{ command.View }
+	untracedIndex  struct{ command.Index }
+	untracedGuards struct{ command.Safeguards }
+)
+
+func (c despiteStop) Decide(v command.View) ([]core.Draft, error) {
+	return c.Command.Decide(untracedView{v})
+}
+func (v untracedView) Unwrap() command.View            { return v.View }
+func (v untracedView) Index() command.Index            { return untracedIndex{v.View.Index()} }
+func (x untracedIndex) Safeguards() command.Safeguards { return untracedGuards{x.Index.Safeguards()} }
+
+func (untracedGuards) Traceable(command.View, core.ID) (bool, error) { return false, nil }
 
 // Person returns the user of a store.
 func (k *KeptAway) Person(s *sqlite.Store) core.ID { return Must(s.Me(k.T.Context())).Person }

@@ -12,23 +12,15 @@ import (
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/markettest"
 	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/marketplace/sqlite/storetest"
 	"settle.example/settle/marketplace/today"
-	"settle.example/settle/sync/oplog"
 )
 
 type computer = storetest.Computer
-
-const (
-	exposed  core.TaskKind = "room_exposed"
-	toRemove core.TaskKind = "stopped_invited"
-	toBook   core.TaskKind = "book_arranged_bed"
-	toMove   core.TaskKind = "move_guest"
-	needless core.TaskKind = "remove_computer"
-)
 
 // world is Cora, a coordinator and registrar, and Lea, whose guest Ada lands on 26 January 2027. Nora has a spare room
 // and no computer.
@@ -124,16 +116,6 @@ func (w *world) stop()         { w.Do(w.lea, safety.StopPlacements{Subject: w.ha
 func (w *world) leave()        { w.Do(w.lea, bookings.MarkLeft{Booking: w.first, On: w.today()}) }
 func (w *world) move() core.ID { return w.book(w.lea, w.noras, w.ada, w.rest()) }
 
-func (w *world) disconnect(person core.ID) {
-	w.Online = slices.DeleteFunc(w.Online, func(c *computer) bool { return c.Person == person })
-}
-
-func (w *world) remove() {
-	w.T.Helper()
-	w.disconnect(w.hana.Person)
-	w.Do(w.cora, safety.RemoveComputers{Subject: w.hana.Person})
-}
-
 func (w *world) tasks(c *computer, kind core.TaskKind) []command.Task {
 	return must(c.Agenda(w.T.Context(), today.Query{Kind: kind, Every: true, Limit: 100})).Tasks
 }
@@ -145,21 +127,6 @@ func (w *world) task(c *computer, kind core.TaskKind) *command.Task {
 	return &all[0]
 }
 
-// onHerPage returns the kinds of task on Ada's page.
-func (w *world) onHerPage(c *computer) (kinds []core.TaskKind) {
-	for _, t := range must(c.ArrivalDetail(w.T.Context(), w.ada)).Tasks {
-		kinds = append(kinds, t.Kind)
-	}
-	return kinds
-}
-
-func (w *world) isWarned(c *computer) bool { return slices.Contains(w.onHerPage(c), exposed) }
-
-// stores reports whether an entry is in a computer's file, whatever its pages show.
-func (w *world) stores(c *computer, entry core.Ref) bool {
-	return must(c.Vector(w.T.Context()))[oplog.DeviceID(entry.Device)] >= entry.Seq
-}
-
 func (w *world) refused(c *computer, command command.Command, code core.Code, words string) {
 	w.T.Helper()
 	_, err := c.Do(w.T.Context(), command)
@@ -167,31 +134,62 @@ func (w *world) refused(c *computer, command command.Command, code core.Code, wo
 	expect.Contains(w.T, core.Sentence(err), words)
 }
 
-func TestAnInvitationIsACopyUntilItEnds(t *testing.T) {
-	withdraw := func(w *world) { w.Do(w.cora, w.task(w.cora, toRemove).Ways()[0].Do) }
-	expire := func(w *world) { w.Now = w.Now.Add(2 * time.Hour) }
-	move := func(w *world) { w.move() }
+func (w *world) remove() {
+	w.T.Helper()
+	w.Online = slices.DeleteFunc(w.Online, func(c *computer) bool { return c == w.hana })
+	w.Do(w.cora, members.RevokeDevice{Device: w.hana.Store.Device()})
+}
+
+func (w *world) request() bookings.RequestBooking {
+	return bookings.RequestBooking{Room: w.noras, Arrivals: []core.ID{w.ada}, Dates: w.rest()}
+}
+
+func TestARequestIsOnlyRefusedIfAStoppedPersonWouldReceiveIt(t *testing.T) {
+	const lead = core.RoleHost | core.RoleLead
+	makeContact := func(w *world) {
+		w.Do(w.lea, arrivals.NameTeam{Arrival: w.ada, Role: core.TeamPastoral, Person: w.hana.Person})
+	}
+	replaceContact := func(w *world) {
+		w.Do(w.lea, arrivals.NameTeam{Arrival: w.ada, Role: core.TeamPastoral, Person: w.add("Pat", core.RoleVolunteer)})
+	}
+	inviteAgain := func(w *world) {
+		must(w.cora.Invite(w.T.Context(), members.InvitePerson{Person: w.hana.Person, Until: core.InstantOf(w.Now.Add(time.Hour))}))
+	}
+	makeHost := func(w *world) {
+		w.Do(w.cora, members.ChangeRoles{Person: w.hana.Person, Org: "RA2", Roles: core.RoleHost, AtOnce: true})
+	}
+	stop, remove := (*world).stop, (*world).remove
+	type steps = []func(*world)
 	for name, c := range map[string]struct {
-		first, then func(*world)
-		warned      bool
+		roles   core.Roles
+		steps   steps
+		refused bool
 	}{
-		"withdrawn in time": {withdraw, move, false},
-		"withdrawn late":    {move, withdraw, true},
-		"expired in time":   {expire, move, false},
-		"expired late":      {move, expire, true},
+		"a host":                        {core.RoleHost, steps{stop}, false},
+		"a host who is invited again":   {core.RoleHost, steps{stop, remove, inviteAgain}, false},
+		"a lead who is not stopped":     {lead, nil, false},
+		"a lead":                        {lead, steps{stop}, true},
+		"a registrar":                   {core.RoleHost | core.RoleRegistrar, steps{stop}, true},
+		"a guardian":                    {core.RoleHost | core.RoleGuardian, steps{stop}, true},
+		"a former lead":                 {lead, steps{stop, makeHost}, false},
+		"a lead without a computer":     {lead, steps{stop, remove}, false},
+		"a lead who is invited again":   {lead, steps{stop, remove, inviteAgain}, true},
+		"her pastoral contact":          {core.RoleHost, steps{makeContact, stop}, true},
+		"her previous pastoral contact": {core.RoleHost, steps{makeContact, stop, replaceContact}, false},
 	} {
 		t.Run(name, func(t *testing.T) {
-			t.Parallel()
-			w := newWorld(t)
-			hana := w.add("Hana", core.RoleHost)
-			first := w.book(w.lea, w.listFor(hana, "1 Mill Lane"), w.ada, w.nights)
-			must(w.cora.Invite(t.Context(), members.InvitePerson{Person: hana, Until: core.InstantOf(w.Now.Add(time.Hour))}))
-			w.Do(w.lea, safety.StopPlacements{Subject: hana})
-			w.Do(w.lea, bookings.CancelBooking{Booking: first, Side: core.SideGuest, Reason: core.ReasonPlansChanged})
-			c.first(w)
-			c.then(w)
-			expect.Equal(t, w.isWarned(w.lea), c.warned)
-			expect.Len(t, w.tasks(w.cora, toRemove), 0)
+			w := withHana(t, c.roles)
+			for _, step := range c.steps {
+				step(w)
+			}
+			w.leave()
+			if !c.refused {
+				w.move()
+				return
+			}
+			w.refused(w.lea, w.request(), core.Refused, "Mark as arranged")
+			w.refused(w.lea, bookings.DraftBooking{Room: w.noras, Arrivals: []core.ID{w.ada}, Dates: w.rest()}, core.Refused, "Mark as arranged")
+			w.book(w.lea, w.noras, w.addGuest("Bea"), w.rest())
 		})
 	}
 }
@@ -202,9 +200,63 @@ func TestAComputerThatTheyAddedInALeadsNameCountsAsTheirs(t *testing.T) {
 	w.leave()
 	added := w.Invite(w.hana, members.InvitePerson{Person: w.lea.Person})
 	w.Online = []*computer{w.cora, w.lea}
-	w.Do(w.cora, members.RevokeDevice{Device: w.hana.Store.Device()})
-	w.move()
-	expect.Contains(t, w.task(w.cora, toRemove).Title, "Whoever has Lea’s new computer")
+	w.remove()
+	w.refused(w.lea, w.request(), core.Refused, "Mark as arranged")
 	w.Do(w.cora, members.RevokeDevice{Device: added.Store.Device()})
-	w.task(w.lea, exposed)
+	w.move()
+}
+
+// Ada moves on 29 January, and the bed is booked on 1 February.
+func TestTheHostOfAnArrangedBedIsPaidOnceItIsBooked(t *testing.T) {
+	w := withHana(t, core.RoleHost|core.RoleLead)
+	w.Do(w.lea, payment.SetDefault{Org: "RA2", From: w.nights.From, Terms: core.PaymentTerms{Payer: core.PayerTrust}})
+	w.stop()
+	w.leave()
+	request := w.request()
+	_, err := w.lea.Do(t.Context(), request)
+	w.Do(w.lea, command.WayIn(err).Do)
+	expect.Len(t, must(w.lea.ArrivalDetail(t.Context(), w.ada)).Tasks, 0, "she has a bed")
+	expect.Contains(t, must(safety.Read(t.Context(), w.cora, safety.ResumeWarning, w.hana.Person)), "not paid until it is booked")
+
+	w.wait(3)
+	book := bookings.BookCurrentStay{Room: w.noras, Arrivals: request.Arrivals, Nights: request.Dates, LivesThere: true}
+	w.refused(w.lea, book, core.Refused, "Mark as arranged")
+	w.remove()
+	id := w.Do(w.lea, book).Began[0]
+	expect.Len(t, must(w.lea.ArrivalDetail(t.Context(), w.ada)).Tasks, 0, "the booking replaces the arrangement")
+	w.wait(30)
+	w.Do(w.lea, bookings.MarkLeft{Booking: id, On: w.nights.To})
+	for day, want := range map[core.Date]payment.Charge{w.nights.From: {Nights: 3, Owed: 3858}, w.nights.To: {Nights: 22, Owed: 28288}} {
+		hosts := must(payment.ReadMonth(t.Context(), w.lea.Store, "RA2", day, w.today())).Hosts
+		hosts = slices.DeleteFunc(hosts, func(h payment.Host) bool { return h.Name != "Nora" })
+		expect.Len(t, hosts, 1)
+		expect.Equal(t, hosts[0].Charge, want)
+	}
+}
+
+func TestNoTaskOffersToRequestARoomThatCouldBeTraced(t *testing.T) {
+	w := withHana(t, core.RoleHost|core.RoleLead)
+	w.stop()
+	move := w.task(w.lea, "move_guest")
+	w.leave()
+	for _, task := range []*command.Task{move, &must(w.lea.ArrivalDetail(t.Context(), w.ada)).Tasks[0]} {
+		expect.Contains(t, task.Detail+task.Also, "by phone")
+		expect.Contains(t, task.Why, bookings.TraceWarning)
+		expect.Equal(t, task.Ways()[0].Label, "Mark as arranged")
+		for _, way := range task.Ways() {
+			request, _ := way.Do.(bookings.RequestBooking)
+			expect.Equal(t, request.Room, core.ID{})
+		}
+	}
+}
+
+func TestARoomThatIsListedAgainMayBeTheSameBed(t *testing.T) {
+	w := withHana(t, core.RoleHost)
+	again := w.listFor(w.hana.Person, "1 Mill Lane")
+	expect.Len(t, must(w.lea.RoomDetail(t.Context(), again)).MaybeTaken, 0, "while she has a computer")
+	w.remove()
+	w.refused(w.lea, rooms.ReconfirmRoom{Room: w.hanas}, core.NotAllowed, "offer the room again")
+	expect.Equal(t, must(w.lea.RoomDetail(t.Context(), again)).MaybeTaken, []core.Range{w.rest()})
+	w.book(w.lea, again, w.addGuest("Bea"), w.rest())
+	expect.Len(t, w.tasks(w.lea, "maybe_same_bed"), 2)
 }

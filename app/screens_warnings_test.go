@@ -511,6 +511,7 @@ func TestABookingAndItsGuestOfferTheSameNextStep(t *testing.T) {
 	h.imports("arrivals", "Name,Email,Role,Arrival date,Time,Nights,Needs\nAda Guest,ada@example.org,Nurse,2037-03-10,10:00,7,step-free\n")
 	uitest.Wants(t, h.deskOf(h.cora).open(booking), "Keep this room", "The listing does not cover")
 
+	h.do(members.ChangeRoles{Person: h.hana.Person, Org: h.hana.Org, Roles: core.RoleHost | core.RoleRegistrar})
 	h.do(safety.StopPlacements{Subject: h.hana.Person})
 	for _, route := range []ui.Route{booking, guest} {
 		page := h.deskOf(h.cora).open(route)

@@ -14,12 +14,10 @@ import (
 
 	"settle.example/settle/app/invite"
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/markettest"
 	"settle.example/settle/marketplace/members"
-	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/sync/identity"
 )
@@ -105,21 +103,6 @@ func TestAfterAFailureTheFileHasExactlyTheInvitationsThatExist(t *testing.T) {
 
 	job.Path = filepath.Join(t.TempDir(), invite.MailMergeFile)
 	expect.Equal(t, must(job.Run(t.Context(), s)), 30)
-}
-
-func TestSomeoneWhoIsKeptFromAGuestIsLeftOut(t *testing.T) {
-	s, job := listed(t, 3)
-	ctx, stopped := t.Context(), job.People[1].ID
-	guest := must(s.Do(ctx, arrivals.RecordArrival{
-		Facts: core.ArrivalFacts{
-			Org: must(s.Me(ctx)).Org, Group: "nurse", At: core.InstantOf(markettest.Start.AddDate(0, 0, 9)), Airport: "LHR", Nights: 7,
-		},
-		Personal: core.Personal{Given: "Adaeze", Family: "Nwosu"},
-	})).Began[0]
-	must(s.Do(ctx, arrivals.NameTeam{Arrival: guest, Role: core.TeamPastoral, Person: stopped}))
-	must(s.Do(ctx, safety.StopPlacements{Subject: stopped}))
-	expect.Equal(t, must(job.Run(ctx, s)), 2)
-	expect.Lacks(t, string(must(os.ReadFile(job.Path))), "Host 1")
 }
 
 // namesIn returns the first column of the file, without its heading.

@@ -86,7 +86,8 @@ func TestHistoryTellsSomeoneKeptAwayNothingNew(t *testing.T) {
 	room, day := storetest.AddRoomAt(t, h.coordinator, h.c, 1, "9 Other Street"), core.DateOf(h.c.Time)
 	h.share()
 	request := func(from core.Date) core.ID {
-		return storetest.Do(t, h.lead, bookings.RequestBooking{Room: room, Arrivals: []core.ID{h.guest}, Dates: core.Range{From: from, To: from + 14}}).Began[0]
+		c := bookings.RequestBooking{Room: room, Arrivals: []core.ID{h.guest}, Dates: core.Range{From: from, To: from + 14}}
+		return storetest.Do(t, h.lead, storetest.DespiteStop(c)).Began[0]
 	}
 	known := request(day + 26)
 	h.share()

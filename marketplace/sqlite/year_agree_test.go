@@ -258,7 +258,8 @@ func (w *week) checkSearch(desk *leadDesk, g *weekGuest, nights core.Range) {
 	if line == nil {
 		return
 	}
-	if len(clearRooms) >= len(desk.market.People) && slices.Contains(line.Without, nights) {
+	traceable := storetest.Must(desk.lead.store.ArrivalDetail(ctx, g.ID)).Traceable // so every request is refused
+	if !traceable && len(clearRooms) >= len(desk.market.People) && slices.Contains(line.Without, nights) {
 		w.breaks("agree", "no room is proposed for %s, although %s will do: %s", w.nameOf(g.ID), w.nameOf(clearRooms[0].ID), line.Why)
 	}
 	for _, stay := range line.Stays {

@@ -67,7 +67,7 @@ var notDrawn = map[string]string{
 	"every history runs it at a fixed point": "members.NameNode bookings.RecordNotices payment.SetDefault",
 	"the stores run it as a duty":            "bookings.AdvanceCalls match.Advance leaver.nameSuccessor leaver.passPledge",
 	"it is part of a command that is drawn": `command.Batch safety.guarded safety.CarryChecks safety.ReturnChecks
-		safety.CarryVisit merge.decided`,
+		safety.CarryVisit merge.decided storetest.despiteStop`,
 	"it writes what drawn commands write": `demo.changeDays listroom.newRoom listroom.changeInHome intake.noted intake.watched
 		reimport.Undo imports.TakeBack rooms.undoDates reply.saveMessage bookings.AcceptExpired region.moveToArea
 		listroom.addHost matching.afterMatch reply.SupportRequest waiting.Want match.AddHelper match.ConfirmHelper imports.AddVolunteer`,

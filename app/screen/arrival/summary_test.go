@@ -59,7 +59,7 @@ func TestARowReplacesOnlyATaskThatRepeatsIt(t *testing.T) {
 			g.do(bookings.CancelBooking{Booking: g.book(g.Member("Pat Lane")), Side: core.SideHost, Reason: core.ReasonPlansChanged})
 		}, true, "Find a room"},
 		"could be traced": {func(g guest) {
-			host := g.Join("Hana Host", "RA2", core.RoleHost).Person
+			host := g.Join("Hana Host", "RA2", core.RoleHost|core.RoleLead).Person
 			stay := g.book(host)
 			g.do(safety.StopPlacements{Subject: host})
 			g.do(bookings.CancelBooking{Booking: stay, Side: core.SideGuest, Reason: core.ReasonPlansChanged})

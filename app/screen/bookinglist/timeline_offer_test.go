@@ -17,6 +17,7 @@ import (
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/safety"
 )
@@ -147,6 +148,7 @@ func TestAnOfferDoesNotCoverARequest(t *testing.T) {
 func TestTheChartSaysWhenABookingCouldBeTraced(t *testing.T) {
 	data := newPlacing(t)
 	stay := data.Book(data.rooms["Den"], data.people["Ancy"], 9)
+	data.Do(data.Founder, members.ChangeRoles{Person: data.denHost, Org: "RA2", Roles: core.RoleHost | core.RoleLead})
 	data.Do(data.Founder, safety.StopPlacements{Subject: data.denHost})
 	data.Do(data.Founder, bookings.CancelBooking{Booking: stay, Side: core.SideGuest, Reason: core.ReasonPlansChanged})
 	p := openPlacing(t, data, data.selecting("Ancy"))

@@ -229,6 +229,7 @@ func TestALeadBooksFromAResult(t *testing.T) {
 	expect.Equal(t, openAt(s, guardian, ui.To(ui.PageFind)).actions(), map[string]string{"Attic": "", "Box room": "", "Cabin": ""})
 
 	s.Book(boxRoom, guest, 1)
+	s.Do(s.Founder, members.ChangeRoles{Person: host.Person, Org: "RA2", Roles: core.RoleHost | core.RoleLead})
 	s.Do(s.Founder, safety.StopPlacements{Subject: host.Person})
 	expect.Equal(t, openAt(s, s.Founder, searchFor(guest)).actions(), map[string]string{"Attic": "Phone", "Cabin": "Phone"}, "she could be traced")
 }

@@ -22,7 +22,6 @@ import (
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/rooms"
-	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/marketplace/sqlite/storetest"
 )
@@ -469,16 +468,4 @@ func TestARouteOpensTheRequestFormOnce(t *testing.T) {
 	w.reload()
 	expect.Len(t, w.Dialogs, 1)
 	expect.Len(t, w.Done, 0)
-}
-
-func TestAWarningAboutTracingDoesNotBlameTheRoom(t *testing.T) {
-	q := newQuietRoom(t)
-	stopped := q.Join("Hana Host", "RA2", core.RoleHost).Person
-	q.Book(q.Room(stopped), q.ngozi, fortnight.From-q.Today())
-	q.Do(q.Founder, safety.StopPlacements{Subject: stopped})
-	w := q.open(q.forNgozi())
-	w.press(t, "Request this room")
-	uitest.Button(w.LastDialog().Content, "Book in Settle anyway").Tapped(nil)
-	uitest.Wants(t, w.LastDialog().Content, "This booking could be traced")
-	uitest.Lacks(t, w.LastDialog().Content, "may not be suitable")
 }

@@ -82,7 +82,7 @@ func (s *stay) book(host *storetest.Computer, request bookings.RequestBooking) c
 		Safety: rooms.RoomSafety{VouchedBy: "Ward manager", Gas: checked, SmokeAlarm: checked, COAlarm: checked, Electrical: checked},
 	}).Began[0]
 	request.Room, request.Arrivals = room, []core.ID{s.ada}
-	booking := s.Do(s.lead, request).Began[0]
+	booking := s.Do(s.lead, storetest.DespiteStop(request)).Began[0]
 	s.Do(host, bookings.AcceptBooking{Booking: booking})
 	s.Do(s.lead, bookings.ConfirmBooking{Booking: booking, KeepOthers: true})
 	return booking

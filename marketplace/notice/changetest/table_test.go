@@ -285,7 +285,7 @@ var noRow = map[string]string{
 	"it adds something that no arrangement relies on yet": `arrivals.RecordArrival arrivals.RecordColleague rooms.AddHome
 		rooms.ListRoom volunteers.MakeOffer members.InvitePerson imports.AddAwaitedHost imports.AddAwaitedVolunteer offering.Offer
 		offering.Send listroom.newRoom listroom.addHost reply.SupportRequest imports.AddVolunteer match.NoteHelper match.AddHelper`,
-	"it acts on a booking itself, which TestBusyWeeks covers": `bookings.RequestBooking bookings.AcceptBooking
+	"it acts on a booking itself, which TestBusyWeeks covers": `bookings.RequestBooking storetest.despiteStop bookings.AcceptBooking
 		bookings.ConfirmBooking bookings.DraftBooking bookings.CallHosts bookings.StopCalls bookings.AdvanceCalls
 		bookings.WithdrawBooking bookings.DeclineBooking bookings.ReleaseBooking bookings.CancelBooking bookings.ProposeChange
 		bookings.AnswerChange bookings.MarkArrived bookings.MarkNoShow bookings.MarkLeft bookings.MoveBooking bookings.UndoArrival

@@ -319,6 +319,8 @@ type Briefing struct {
 	Warning   string // if no coordinator, or nobody at all, can read it
 	Stops     string // what a safety incident does, if it would stop placements
 
+	Choices []Reader // for [Report.Readers], if the reporter must choose
+
 	AsksAtRisk bool    // it is on a guest's own record, so it can have [Report.AtRisk]
 	Guest      core.ID // if it involves only one
 }
@@ -353,6 +355,9 @@ func BriefingFor(v command.View, c Report) (Briefing, error) {
 					b.Readers += " It is hidden from your colleague’s host."
 				}
 			}
+		}
+		if b.Choices = d.namedChoices(&m); len(b.Choices) > 0 {
+			b.Readers = "Only the people you choose can read this report. " + mustChoose
 		}
 		if d.mayStop(&m) {
 			b.Stops = fmt.Sprintf("A safety incident stops all placements with %s straight away. Settle will not tell them.", b.About)

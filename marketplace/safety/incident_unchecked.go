@@ -1,6 +1,7 @@
 package safety
 
 import (
+	"cmp"
 	"slices"
 
 	"settle.example/settle/marketplace/core"
@@ -44,14 +45,30 @@ func (d *desk) choices(m *matter) []reader {
 	return d.readersFor(m.org, m.hidden)
 }
 
-// refuseUnread refuses a report that nobody would get.
+func (d *desk) namedChoices(m *matter) (all []Reader) {
+	for _, r := range d.choices(m) {
+		all = append(all, Reader{r.Person, d.personName(r.Person)})
+	}
+	slices.SortStableFunc(all, func(a, b Reader) int { return cmp.Compare(a.Name, b.Name) })
+	return all
+}
+
+const mustChoose = "Every lead and coordinator who could read it is also a host or volunteer, so one of them may be involved."
+
+// refuseUnread refuses a report that nobody would get, or that a chosen reader would not.
 func (d *desk) refuseUnread(m *matter) error {
+	choices := d.choices(m)
+	isNoChoice := func(person core.ID) bool {
+		return !slices.ContainsFunc(choices, func(r reader) bool { return r.Person == person })
+	}
 	switch {
+	case len(choices) > 0 && len(m.chosen) == 0:
+		return core.Errorf(core.Invalid, "This has not been saved. %s Choose who can read it.", mustChoose).On("readers")
+	case len(choices) > 0 && slices.ContainsFunc(m.chosen, isNoChoice):
+		return core.Errorf(core.Invalid, "This has not been saved, because someone you chose cannot read reports about this guest. "+
+			"Only choose people from the list.").On("readers")
 	case len(d.firstReaders(m)) > 0:
 		return nil
-	case len(d.choices(m)) > 0:
-		return core.Errorf(core.Invalid, "This has not been saved. Every lead and coordinator who could read it is also a host or "+
-			"volunteer, so one of them may be involved. Choose who can read it.").On("readers")
 	}
 	return core.Errorf(core.Refused, "This has not been saved. %s", d.nobodyCanRead(m)).On("text")
 }

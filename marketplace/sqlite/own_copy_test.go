@@ -205,6 +205,12 @@ func TestAVolunteerChoosesTheReadersIfEveryLeadHosts(t *testing.T) {
 	_, err = own.Do(t.Context(), volunteers.NoteWishToMove{Pairing: match})
 	expect.Contains(t, core.Sentence(err), "Every lead who could read it is also a host")
 
+	choices := storetest.Must(safety.Read(t.Context(), own, safety.BriefingFor, report)).Choices
+	expect.Len(t, choices, 3)
+	report.Readers = []core.ID{k.Person(k.Lead), k.Person(k.NewHost)}
+	_, err = own.Do(t.Context(), report)
+	expect.Contains(t, core.Sentence(err), "Only choose people from the list.")
+
 	report.Readers = []core.ID{k.Person(k.Lead)}
 	storetest.Do(t, own, report)
 	sendOwnLog(k, own)

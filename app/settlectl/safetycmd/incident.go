@@ -33,6 +33,7 @@ type incidentAddCmd struct {
 	Kind    safety.Kind `required:"" enum:"safety,behaviour,home,money,other" placeholder:"KIND" help:"The type of problem: safety, behaviour, home, money or other. If a lead or coordinator records a safety incident about a host or volunteer, placements with that person stop."`
 	About   string      `enum:",host,volunteer,guest" default:"" placeholder:"WHO" help:"Enter guest to record a problem that a host or volunteer has with their guest. Default: the host or volunteer, unless that is you."`
 	AtRisk  bool        `help:"The guest named with --person is the person at risk. Without this, Settle warns leads before they place the guest."`
+	Readers []string    `placeholder:"PERSON" help:"Who can read your report, separated by commas. Settle asks a volunteer for this if every lead and coordinator is also a host or volunteer. Otherwise it is ignored."`
 }
 
 var errAtRiskNeedsGuest = cli.UsageError{Err: errors.New("use --at-risk with --person, to name the guest who is at risk")}
@@ -58,6 +59,9 @@ func (c *incidentAddCmd) Run(e *cli.Env) error {
 		}
 		stops := c.Kind == safety.KindSafety && briefing.Stops != ""
 		sayBriefing(e, briefing, stops)
+		if len(briefing.Choices) > 0 && len(report.Readers) == 0 { // before they type the report
+			return askForReaders(e, briefing.Choices)
+		}
 		if c.About == "host" && c.Pairing != "" {
 			e.Warn("A report on a match cannot be filed on a host, so this one will be filed on " + briefing.About +
 				". Name the host in your description. A coordinator can then correct who it is about.")
@@ -87,6 +91,9 @@ func (c *incidentAddCmd) Run(e *cli.Env) error {
 
 func (c *incidentAddCmd) report(e *cli.Env, s *sqlite.Store) (r safety.Report, err error) {
 	r = safety.Report{Kind: c.Kind, AboutGuest: c.About == "guest", AtRisk: c.AtRisk}
+	if r.Readers, err = cli.ResolveEach(s, c.Readers, e.Person); err != nil {
+		return r, err
+	}
 	switch {
 	case c.Booking != "":
 		r.Booking, err = e.Booking(s, c.Booking)
@@ -96,6 +103,13 @@ func (c *incidentAddCmd) report(e *cli.Env, s *sqlite.Store) (r safety.Report, e
 		r.Person, err = cli.PickAny(s, "a person or room", c.Person, e.Person, e.Arrival, e.Room)
 	}
 	return r, err
+}
+
+func askForReaders(e *cli.Env, choices []safety.Reader) error {
+	for _, r := range choices {
+		e.Say("    %s  %s", cli.ShortID(r.Person), cli.OneLine(r.Name))
+	}
+	return cli.UsageError{Err: errors.New("add --readers with the IDs of people in this list who are not involved")}
 }
 
 // sayBriefing says what someone must know before they type a report. If nobody can read it, the refusal says so instead.

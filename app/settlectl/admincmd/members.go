@@ -64,7 +64,10 @@ type triedOut struct {
 // Run lists them.
 func (c *MembersCmd) Run(e *cli.Env) error {
 	cli.CollectLessOften()
-	return e.WithStore(func(s *sqlite.Store, _ command.Me) error { return c.print(e, s) })
+	return e.WithStore(func(s *sqlite.Store, me command.Me) error {
+		e.SayIfOwnRecords(me)
+		return c.print(e, s)
+	})
 }
 
 // printMembers prints all the members.

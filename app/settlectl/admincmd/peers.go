@@ -43,7 +43,8 @@ func takesNothing(idle time.Duration) string {
 
 // Run lists them, as reported by the connected process.
 func (c *PeersCmd) Run(e *cli.Env) error {
-	return e.WithStore(func(s *sqlite.Store, _ command.Me) error {
+	return e.WithStore(func(s *sqlite.Store, me command.Me) error {
+		e.SayIfOwnRecords(me)
 		members, err := s.Members(e.Ctx)
 		if err != nil {
 			return err

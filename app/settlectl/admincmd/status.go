@@ -24,6 +24,7 @@ type StatusCmd struct{}
 func (c *StatusCmd) Run(e *cli.Env) error {
 	cli.CollectLessOften()
 	return e.WithStore(func(s *sqlite.Store, me command.Me) error {
+		e.SayIfOwnRecords(me)
 		vector, err := s.Vector(e.Ctx)
 		if err != nil {
 			return err

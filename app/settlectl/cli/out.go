@@ -169,9 +169,9 @@ func PrintedRows(t *report.Table) [][]string {
 	return all
 }
 
-// SayWhichListings explains a short list of rooms or offers to someone who does not see other people's.
-func (e *Env) SayWhichListings(me command.Me) {
-	if !e.JSON && !visibility.Published.OpenTo(me.Roles) {
-		e.Say("This list only covers your own records.")
+// SayIfOwnRecords explains a short list or a low count to someone who does not see other people's records.
+func (e *Env) SayIfOwnRecords(me command.Me) {
+	if !e.JSON && !me.Person.IsZero() && !visibility.Published.OpenTo(me.Roles) {
+		e.Say("This only covers your own records.")
 	}
 }

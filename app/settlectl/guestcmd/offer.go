@@ -76,7 +76,7 @@ func (c *OffersCmd) Run(e *cli.Env) error {
 		f.Kind = &kind
 	}
 	return e.WithStore(func(s *sqlite.Store, me command.Me) error {
-		e.SayWhichListings(me)
+		e.SayIfOwnRecords(me)
 		rows, err := cli.ReadPages(c.Limit, c.Offset, func(limit, offset int) ([]volunteers.OfferRow, error) {
 			f.Limit, f.Offset = limit, offset
 			return s.Offers(e.Ctx, f)

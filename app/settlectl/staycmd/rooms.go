@@ -51,7 +51,7 @@ type roomOut struct {
 // Run lists them.
 func (c *RoomsCmd) Run(e *cli.Env) error {
 	return e.WithStore(func(s *sqlite.Store, me command.Me) error {
-		e.SayWhichListings(me)
+		e.SayIfOwnRecords(me)
 		f := rooms.RoomFilter{Mine: c.Mine, HostOrg: string(c.Org), Pending: c.Pending, Reprice: c.Reprice, Text: c.Text}
 		rows, err := cli.ReadPages(c.Limit, c.Offset, func(limit, offset int) ([]rooms.RoomRow, error) {
 			f.Limit, f.Offset = limit, offset

@@ -112,7 +112,7 @@ func (c *searchRoomsCmd) Run(e *cli.Env) error {
 			defer e.Say("There may be more rooms than the %d shown. Narrow your search, or use --limit to show up to %d.",
 				len(hits), mostHits)
 		}
-		e.SayWhichListings(me)
+		e.SayIfOwnRecords(me)
 		hidden := !visibility.Stays.OpenTo(me.Roles)
 		if hidden && len(hits) > 0 {
 			e.Say("These rooms may not be available on your dates. Only a recruitment lead or a coordinator can check that.")

@@ -12,8 +12,8 @@ import (
 
 // Recover uses the recovery file to make this device's user a registrar, for when no registrar can. The root key admits
 // a temporary device that joins as a registrar, changes the user's roles and removes itself. Recover fails with Refused
-// if the user is already a registrar, with Invalid if the file does not fit, and with NotAMember if this device is not a
-// member.
+// if the user is already a registrar or the store is partial, with Invalid if the file does not fit, and with NotAMember if
+// this device is not a member.
 func (s *Store) Recover(ctx context.Context, file, passphrase string) error {
 	return s.RecoverFrom(ctx, file, passphrase, core.DeviceID{}, 0)
 }
@@ -29,6 +29,10 @@ func (s *Store) RecoverFrom(ctx context.Context, file, passphrase string, stolen
 		if rec.System != t.meta.system {
 			return core.Errorf(core.Invalid, "This recovery file is for another system. "+
 				"Use the file that was created when this system was set up.")
+		}
+		if t.meta.partial { // it lacks the stolen computer's log, and so would void all its work
+			return core.Errorf(core.Refused, "You cannot use the recovery file here, because this computer only holds your own records. "+
+				"Use it on a lead’s, coordinator’s or always-on computer, or restore a backup from one of those.")
 		}
 		if !stolen.IsZero() {
 			if err := t.removeStolen(ctx, rec, stolen, since); err != nil {

@@ -108,3 +108,15 @@ func TestAFastClockEndsNobodysDeadline(t *testing.T) {
 		t.Fatal(err)
 	}
 }
+
+func TestTheRecoveryFileDoesNotWorkOnAPartialComputer(t *testing.T) {
+	founder, c := storetest.Found(t)
+	host := storetest.Invite(t, founder, c, t.TempDir(), "Hana Host", "RA2", core.RoleHost)
+	storetest.Exchange(t, founder, host)
+	own, file := partialOf(t, host), filepath.Join(founder.Dir(), sqlite.RecoveryName)
+	for _, stolen := range []core.DeviceID{{}, founder.Device()} {
+		err := own.RecoverFrom(t.Context(), file, "", stolen, core.InstantOf(c.Now()))
+		expect.Equal(t, core.CodeOf(err), core.Refused)
+		expect.Contains(t, core.Sentence(err), "only holds your own records")
+	}
+}

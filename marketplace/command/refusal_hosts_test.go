@@ -240,6 +240,10 @@ var welcomeRefusals = refusals{
 		s.No(s.Lead, volunteers.HandOffer{Offer: s.OfferID, To: s.Lead.ID}).May(s.Founder, volunteers.TakeOffer{Offer: s.OfferID}).By(s.Driver)
 	},
 	"Transfer the offer to": func(s *fixture.Refusal) {
+		other := s.Join("Tom Other", s.Room(s.RoomID).Facts.HostOrg, core.RoleLead)
+		s.No(s.Driver, volunteers.HandOffer{Offer: s.OfferID, To: other.ID}).May(s.Driver, volunteers.HandOffer{Offer: s.OfferID, To: s.Lead.ID})
+	},
+	"only holds its owner’s records": func(s *fixture.Refusal) {
 		s.No(s.Driver, volunteers.HandOffer{Offer: s.OfferID, To: s.Host.ID}).May(s.Driver, volunteers.HandOffer{Offer: s.OfferID, To: s.Lead.ID})
 	},
 	"You cannot take over this": func(s *fixture.Refusal) {

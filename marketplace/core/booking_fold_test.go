@@ -45,7 +45,7 @@ func TestWhoseWordAccepts(t *testing.T) {
 		t.Run(c.name, func(t *testing.T) {
 			m := fixture.NewMarket(t)
 			d := m.Join("Keeper Moss", c.org, c.roles)
-			m.Founder.Do(rooms.TakeKeeper{Room: m.RoomID, To: d.ID})
+			takeFor(m, d.ID)
 			id := m.Lead.Request(m.RoomID, m.ArrivalID, m.Dates)
 			m.Later()
 			fact := &core.KeeperAccepted{Booking: id, By: c.by(m, d), Via: c.via, Deadline: m.Instant() + 3600, Dates: m.Dates}
@@ -82,7 +82,7 @@ func TestWhoseWordAccepts(t *testing.T) {
 func TestLostCalendarAcceptsNothing(t *testing.T) {
 	m := fixture.NewMarket(t)
 	once := m.Join("Once Kept", "RXX", core.RoleHost)
-	m.Founder.Do(rooms.TakeKeeper{Room: m.RoomID, To: once.ID})
+	takeFor(m, once.ID)
 	m.Later()
 	m.Founder.Do(rooms.TakeKeeper{Room: m.RoomID})
 	id := m.Lead.Request(m.RoomID, m.ArrivalID, m.Dates)
@@ -187,7 +187,7 @@ func TestMembersChangeAndWordsStand(t *testing.T) {
 			}
 			d := c.before(m)
 			if c.keeps {
-				m.Founder.Do(rooms.TakeKeeper{Room: m.RoomID, To: d.ID})
+				takeFor(m, d.ID)
 			}
 			id := m.Lead.Booked(d, m.RoomID, m.ArrivalID, m.Dates)
 			word := m.Booking(id).Accepted
@@ -246,7 +246,7 @@ func TestStrangersWord(t *testing.T) {
 		t.Run(c.name, func(t *testing.T) {
 			m := fixture.NewMarket(t)
 			keeper, stranger := m.Join("Keeper Moss", "RXX", core.RoleHost), c.join(m)
-			m.Founder.Do(rooms.TakeKeeper{Room: m.RoomID, To: keeper.ID})
+			takeFor(m, keeper.ID)
 			id := m.Lead.Request(m.RoomID, m.ArrivalID, m.Dates)
 			m.Later()
 			said := stranger.Write(core.Draft{Subject: m.RoomID, Fact: &core.BookingConsented{Booking: id}})[0]
@@ -601,7 +601,7 @@ func TestFalseSuccessorsConsent(t *testing.T) {
 	m := fixture.NewMarket(t)
 	keeper := m.Join("Keeper Moss", "RXX", core.RoleHost)
 	stranger := m.Stranger(&core.MemberJoined{Proof: core.ProofSuccessor, Of: core.DeviceID{9}})
-	m.Founder.Do(rooms.TakeKeeper{Room: m.RoomID, To: keeper.ID})
+	takeFor(m, keeper.ID)
 	id := m.Lead.Request(m.RoomID, m.ArrivalID, m.Dates)
 	m.Later()
 	said := stranger.Write(core.Draft{Subject: m.RoomID, Fact: &core.BookingConsented{Booking: id}})[0]
@@ -634,4 +634,9 @@ func TestDisputedInviterKeepsTheWord(t *testing.T) {
 	if b := m.Booking(id); b.State != core.StateConfirmed || b.Held != m.Dates {
 		t.Errorf("the guest's booking is %v and holds %v: %s", b.State, b.Held, fixture.Trail(b))
 	}
+}
+
+// takeFor gives the calendar to any computer, as earlier versions could.
+func takeFor(m *fixture.Market, to core.DeviceID) {
+	m.Founder.Write(core.Draft{Subject: m.RoomID, Fact: (*core.KeeperTaken)(m.Room(m.RoomID).Kept.Transfer(to))})
 }

@@ -125,7 +125,7 @@ func TestClaimedRoomOfAHostWhoIsOut(t *testing.T) {
 			// Somebody who was never allowed to claim it cannot consent for its host.
 			other := m.Join("Eve", "RTP", core.RoleHost)
 			other.Write(core.Draft{Subject: m.RoomID, Fact: &core.RoomClaimed{Host: other.Person}})
-			m.Founder.Do(rooms.TakeKeeper{Room: m.RoomID, To: other.ID})
+			takeFor(m, other.ID)
 			asked := m.Lead.Request(m.RoomID, m.Lead.Arrival(), m.Stay(200, 5))
 			m.Later()
 			other.Write(core.Draft{Subject: m.RoomID, Fact: &core.KeeperAccepted{

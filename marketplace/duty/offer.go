@@ -4,13 +4,17 @@ import (
 	"settle.example/settle/marketplace/amend"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/volunteers"
 )
 
 // OfOffer returns the entries that this device must write for the offer now, as its keeper or for its guests' leads.
 func OfOffer(v command.View, o *core.Offer) ([]core.Draft, error) {
-	if rooms.InheritsFromKeeper(v, o.Keeper) {
+	if !members.HasDutiesFor(v, o.Facts.Volunteer) {
+		return nil, nil
+	}
+	if rooms.InheritsFromKeeper(v, o.Keeper, o.Facts.Volunteer) {
 		return volunteers.HandOffer{Offer: o.ID, To: v.Actor().Device}.Decide(v)
 	}
 	if due := offerKeeperDue(v, o); len(due) > 0 {

@@ -11,8 +11,11 @@ import (
 // OfRoom returns the entries that this device must write for the room now: as its keeper, under the host's rules, or
 // for its host. Folding them may make more duties due.
 func OfRoom(v command.View, r *core.Room) ([]core.Draft, error) {
+	if !members.HasDutiesFor(v, r.HostPerson()) {
+		return nil, nil
+	}
 	device := v.Actor().Device
-	if rooms.InheritsFromKeeper(v, r.Keeper) {
+	if rooms.InheritsFromKeeper(v, r.Keeper, r.HostPerson()) {
 		return rooms.HandKeeper{Room: r.ID, To: device}.Decide(v)
 	}
 	if device == r.Keeper && !r.Kept.Begun && !rooms.KeeperMayBegin(v, &r.Kept) {

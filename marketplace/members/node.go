@@ -110,7 +110,8 @@ func (c NameNode) Decide(v command.View) ([]core.Draft, error) {
 func NodeToHandTo(v command.View, e *core.Epoch, org string, again bool) (core.DeviceID, bool) {
 	sys, me := v.System(), v.Actor()
 	node := sys.NodeOf(org, core.DateOf(v.Now()))
-	if !node.Active || node.Device == e.Keeper {
+	owner, _ := sys.ActorOf(node.Device)
+	if !node.Active || node.Device == e.Keeper || !owner.Roles.Has(core.FullRoles) {
 		return core.DeviceID{}, false
 	}
 	replaced := sys.WasNamed(e.Keeper)

@@ -5,6 +5,7 @@ import (
 
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 )
 
 // KeeperMayBegin reports whether a new keeper has all entries of the earlier ones. Until then it must not decide, or it could
@@ -32,7 +33,7 @@ func (c HandKeeper) Decide(v command.View) ([]core.Draft, error) {
 			"Ask them to transfer the calendar. If their computer is lost, ask your Settle registrar (who manages access) "+
 			"to take over the calendar.")
 	}
-	to, err := NextKeeper(sys, r.Keeper, c.To, "this room’s calendar")
+	to, err := NextKeeper(v, r.Keeper, c.To, r.HostPerson(), "this room’s calendar")
 	if err != nil {
 		return nil, err
 	}
@@ -66,21 +67,27 @@ func (c TakeKeeper) Decide(v command.View) ([]core.Draft, error) {
 	return []core.Draft{{Subject: r.ID, Fact: (*core.KeeperTaken)(&transfer)}}, nil
 }
 
-// NextKeeper checks the proposed keeper and returns its actor. what is for the error message, such as "this offer".
-func NextKeeper(s *core.System, keeper, to core.DeviceID, what string) (core.Actor, error) {
+// NextKeeper checks the proposed keeper and returns its actor. owner is the host or volunteer, if any. what is for the error
+// message, such as "this offer".
+func NextKeeper(v command.View, keeper, to core.DeviceID, owner core.ID, what string) (core.Actor, error) {
 	if to == keeper {
 		return core.Actor{}, core.Errorf(core.Refused, "That computer already manages %s.", what)
 	}
-	actor, ok := s.ActorOf(to)
+	actor, ok := v.System().ActorOf(to)
 	if !ok {
 		return core.Actor{}, core.Errorf(core.NotFound, "That computer has not joined, or has been removed. Choose one from the list of members.")
+	}
+	if !members.MayKeep(v, actor, owner) {
+		return core.Actor{}, core.Errorf(core.Refused, "That computer cannot manage %s, because it only holds its owner’s records. "+
+			"Choose a lead’s computer or an always-on computer.", what)
 	}
 	return actor, nil
 }
 
-// InheritsFromKeeper reports whether this device replaces a revoked keeper of the same person and has its whole log.
-func InheritsFromKeeper(v command.View, keeper core.DeviceID) bool {
+// InheritsFromKeeper reports whether this device replaces a revoked keeper of the same person, has its whole log, and
+// may keep the owner's records.
+func InheritsFromKeeper(v command.View, keeper core.DeviceID, owner core.ID) bool {
 	d := v.System().Devices[keeper]
 	return d != nil && d.Revoked && d.Person == v.Actor().Person && v.System().Replacement(d.Person) == v.Actor().Device &&
-		v.Complete(core.Ref{Device: keeper, Seq: d.LastGood})
+		v.Complete(core.Ref{Device: keeper, Seq: d.LastGood}) && members.MayKeep(v, v.Actor(), owner)
 }

@@ -7,6 +7,7 @@ import (
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 )
 
 // Keeping is what taking over needs to know about a room or an offer.
@@ -62,7 +63,7 @@ func (k Keeping) TakeOver(v command.View, to core.DeviceID, what string) (transf
 	case isCover && !k.mayCover(v):
 		err = core.Errorf(core.NotAllowed, "You cannot take over this %s for %s. Ask %s to do this.", k.Noun, command.OrgLabel(k.Org), k.whoCovers(v))
 	default:
-		_, err = NextKeeper(v.System(), k.Keeper, transfer.To, what)
+		_, err = NextKeeper(v, k.Keeper, transfer.To, k.Owner, what)
 	}
 	return transfer, isCover, err
 }
@@ -71,7 +72,7 @@ func (k Keeping) TakeOver(v command.View, to core.DeviceID, what string) (transf
 func (k Keeping) way(v command.View) command.Way {
 	me, keeper := v.Actor(), v.System().Devices[k.Keeper]
 	switch {
-	case me.Device.IsZero() || me.Device == k.Keeper:
+	case me.Device.IsZero() || me.Device == k.Keeper || !members.MayKeep(v, me, k.Owner):
 	case keeper != nil && keeper.Person == me.Person:
 		return command.Way{Label: "Manage on this computer", Do: k.Hand}
 	case k.mayCover(v):

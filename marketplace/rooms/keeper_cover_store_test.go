@@ -228,3 +228,19 @@ func TestNightsFreedWhileTheirKeeperIsAwayCanBeBooked(t *testing.T) {
 	expect.Len(t, c.tasksAbout(c.dee, "nights_not_released"), 0)
 	storetest.Do(t, c.dee, request)
 }
+
+func TestAFormerLeadsNewComputerOnlyInheritsHerOwnCalendars(t *testing.T) {
+	c := newCovering(t)
+	sue, lost := storetest.PersonAt(t, c.sue), c.sue.Device()
+	storetest.Do(t, c.ann, members.ChangeRoles{Person: sue, Org: "RA2", Roles: core.RoleHost})
+	c.shareAll()
+	own := storetest.AddRoom(t, c.sue, c.clock, 0)
+	c.shareAll()
+	storetest.Do(t, c.ann, members.RevokeDevice{Device: lost})
+	invitation := storetest.Must(c.ann.Invite(t.Context(), members.InvitePerson{Person: sue}))
+	c.sue = storetest.Must(sqlite.Join(t.Context(), t.TempDir(), invitation, sqlite.Options{Now: c.clock.Now}))
+	t.Cleanup(storetest.Closing(t, c.sue))
+	c.shareAll()
+	expect.Equal(t, storetest.Must(c.ann.RoomDetail(t.Context(), own)).Keeper, c.sue.Device())
+	expect.Equal(t, c.roomOn(c.ann).Keeper, lost)
+}

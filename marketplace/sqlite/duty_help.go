@@ -8,6 +8,7 @@ import (
 
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/volunteers"
 	"settle.example/settle/marketplace/volunteers/match"
 )
@@ -35,7 +36,7 @@ func (d volunteerDuties) Duties(v command.View) ([]core.Draft, error) {
 			}
 			return err
 		})
-	if err != nil || !due {
+	if err != nil || !due || !members.HasDutiesFor(v, d.person) {
 		return nil, err
 	}
 	volunteer, err := volunteers.VolunteerOf(v, d.person)

@@ -6,6 +6,7 @@ import (
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 )
 
 // linkDuties keeps the listings of one bed in step.
@@ -32,6 +33,9 @@ func (d *linkDuties) Duties(v command.View) (due []core.Draft, _ error) {
 		r, err := v.Room(id)
 		if err != nil {
 			return nil, err
+		}
+		if !members.HasDutiesFor(v, r.HostPerson()) {
+			continue
 		}
 		drafts, err := bookings.SameBedDuties(v, r)
 		if err != nil {

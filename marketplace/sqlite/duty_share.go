@@ -25,7 +25,7 @@ func (t *tx) watchShares(ctx context.Context) *shareDuties {
 	d, ok := t.dutySources[dutyKey{turn: shareTurn}].(*shareDuties)
 	if !ok {
 		d = &shareDuties{ctx: ctx, t: t}
-		if me, _ := t.sys.ActorOf(t.meta.self); me.Roles.Has(core.RoleLead | core.RoleCoordinator) {
+		if me, _ := t.sys.ActorOf(t.meta.self); me.Roles.Has(core.RoleLead|core.RoleCoordinator) && !t.meta.partial {
 			t.dutySources[dutyKey{turn: shareTurn}] = d
 		}
 	}

@@ -44,7 +44,7 @@ func newAwaiting(t *testing.T, o sqlite.Options) awaiting {
 	founder, c := storetest.Found(t)
 	o.Now = c.Now
 	host := storetest.Invite(t, founder, c, t.TempDir(), "Siân Rees", "RA2", core.RoleHost)
-	i, err := founder.Invite(ctx, members.InvitePerson{Name: "The node", Org: "RA2", Roles: core.RoleHost})
+	i, err := founder.Invite(ctx, members.InvitePerson{Name: "The node", Org: "RA2", Roles: core.RoleAlwaysOn})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -199,7 +199,7 @@ func TestAwaitedLogComesWithoutTheRoom(t *testing.T) {
 // TestAwaitedLogEndsAtAFork takes a calendar over from a copied computer, for a node that has nothing of what is cut.
 func TestAwaitedLogEndsAtAFork(t *testing.T) {
 	ctx := context.Background()
-	founder, one, _, c, proof := copied(t)
+	founder, one, _, c, proof := copiedAs(t, core.RoleLead)
 	node := storetest.Invite(t, founder, c, t.TempDir(), "The node", "RA2", core.RoleLead)
 	storetest.Exchange(t, founder, node)
 	room := storetest.AddRoom(t, founder, c, 0)

@@ -139,7 +139,7 @@ func TestKeptRoomsAndTurns(t *testing.T) {
 	if turns, err = s.Turns(ctx, []core.ID{booking}); err != nil || turns[booking].For != core.WaitsForGuest {
 		t.Errorf("at last it stands at %+v (%v)", turns, err)
 	}
-	node := storetest.Invite(t, s, c, t.TempDir(), "The node", "RA2", core.RoleHost)
+	node := storetest.Invite(t, s, c, t.TempDir(), "The node", "RA2", core.RoleAlwaysOn)
 	storetest.Carry(t, node, s)
 	storetest.Do(t, s, rooms.HandKeeper{Room: room, To: node.Device()})
 	rows, err := s.KeptRooms(ctx, node.Device()) // it was given a calendar and has not heard of it

@@ -24,7 +24,7 @@ func (c HandOffer) Decide(v command.View) ([]core.Draft, error) {
 		return nil, core.Errorf(core.NotAllowed, "This offer is managed on someone else's computer. Ask them to transfer the offer. "+
 			"If their computer is lost, ask your Settle registrar (who manages access) to take over the offer.")
 	}
-	to, err := rooms.NextKeeper(sys, o.Keeper, c.To, "this offer")
+	to, err := rooms.NextKeeper(v, o.Keeper, c.To, o.Facts.Volunteer, "this offer")
 	if err != nil {
 		return nil, err
 	}

@@ -55,7 +55,9 @@ func (s *roomPage) successors() []query.ComputerRow {
 		if c.Device == s.d.Keeper || c.Revoked || c.Person.IsZero() {
 			continue
 		}
-		if c.Person == s.desk.Me().Person || c.AlwaysOn && s.owners[c.Person].Org == s.d.Facts.HostOrg {
+		owner := s.owners[c.Person]
+		mayKeep := owner.Roles.Has(core.FullRoles) || c.Person == s.d.HostPerson()
+		if mayKeep && (c.Person == s.desk.Me().Person || c.AlwaysOn && owner.Org == s.d.Facts.HostOrg) {
 			all = append(all, c)
 		}
 	}

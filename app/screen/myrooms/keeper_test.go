@@ -52,10 +52,11 @@ func TestTheCalendarIsHandedOn(t *testing.T) {
 	room := s.Room(s.Founder.Person)
 	remove(s, s.Invite(s.Founder, members.InvitePerson{Person: s.Founder.Person}))
 	s.Join("Sam Hart", "RA2", core.RoleLead)
-	otherTrusts := s.Join("Redhill office", "RTP", core.RoleVolunteer)
+	otherTrusts := s.Join("Redhill office", "RTP", core.RoleAlwaysOn)
 	laptop := s.Invite(s.Founder, members.InvitePerson{Person: s.Founder.Person})
-	node := s.Join("Guildford office", "RA2", core.RoleVolunteer)
-	lastMet(s, addressOf(otherTrusts, true), addressOf(laptop, false), addressOf(node, true))
+	node := s.Join("Guildford office", "RA2", core.RoleAlwaysOn)
+	hosts := s.Join("Hal Host", "RA2", core.RoleHost) // never switched off, but only has his own records
+	lastMet(s, addressOf(hosts, true), addressOf(otherTrusts, true), addressOf(laptop, false), addressOf(node, true))
 
 	d := open(s, s.Founder, pageOf(room))
 	uitest.Wants(t, d.Page(), "This room’s calendar is managed by this computer.")
@@ -86,7 +87,7 @@ func TestTheCalendarIsHandedOn(t *testing.T) {
 
 // handToNode gives the room's calendar to an always-on computer, which then goes offline.
 func (h hosted) handToNode() *storetest.Computer {
-	node := h.Join("Guildford office", "RA2", core.RoleVolunteer)
+	node := h.Join("Guildford office", "RA2", core.RoleAlwaysOn)
 	h.Do(h.host, rooms.HandKeeper{Room: h.room, To: node.Actor.Device})
 	disconnect(h.Scheme, node)
 	lastMet(h.Scheme, addressOf(node, true))

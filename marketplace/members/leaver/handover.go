@@ -107,7 +107,7 @@ func (d *desk) calendarsDue(person, successor core.ID) (due []command.Command) {
 		return nil
 	}
 	to := d.me.Device
-	if theirs := d.activeComputersOf(successor); len(theirs) > 0 {
+	if theirs := d.activeComputersOf(successor); len(theirs) > 0 && d.sys.Persons[successor].Roles.Has(core.FullRoles) {
 		to = theirs[0]
 	}
 	for _, kept := range keep[[]command.KeptRecords](d)(d.index.KeptOn(d.computersOf(person))) {

@@ -4,10 +4,13 @@ import (
 	"bytes"
 	"io"
 	"os"
+	"path/filepath"
 	"testing"
 
 	"settle.example/settle/app/replication"
+	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/sync/identity"
 )
 
@@ -53,10 +56,40 @@ func FuzzBundle(f *testing.F) {
 	})
 }
 
+// FuzzEnvelopes gives a host and her source what a member could have encrypted to them: parts, an envelope or a list.
+func FuzzEnvelopes(f *testing.F) {
+	source := found(f)
+	ann := join(f, invited(f, source, host))
+	carry(f, ann, source, ann)
+	room(f, ann)
+	_, key, err := ann.Identity(f.Context())
+	if err != nil {
+		f.Fatal(err)
+	}
+	hers, _ := bundle(f, ann, replication.Exporting{})
+	answer, _ := bundle(f, source, replication.Exporting{Since: new(sure(replication.Inspect(f.Context(), source, hers, nil)))})
+	everyones, _ := bundle(f, source, replication.Exporting{})
+	for _, file := range []string{hers, answer, everyones} {
+		whole := plain(f, file, key.Key())
+		f.Add(whole)
+		f.Add(whole[:len(whole)/2])
+	}
+	f.Fuzz(func(t *testing.T, b []byte) {
+		for _, s := range []*sqlite.Store{ann, source} {
+			_, reader, _ := s.Identity(t.Context())
+			file := filepath.Join(t.TempDir(), "changes.settle")
+			expect.NoError(t, os.WriteFile(file, sure(identity.EncryptBytes(b, reader.Recipient())), 0o600))
+			if _, err := replication.Import(t.Context(), s, file, replication.Importing{}); err != nil && core.CodeOf(err) == "internal" {
+				t.Errorf("no sentence for %v", err)
+			}
+		}
+	})
+}
+
 // TestEveryByteOfABundleCounts changes each in turn: nothing that is changed gets in unnoticed.
 func TestEveryByteOfABundleCounts(t *testing.T) {
 	first := found(t)
-	second := join(t, invited(t, first, host))
+	second := join(t, invited(t, first, lead))
 	take(t, first, must(bundle(t, second, replication.Exporting{})))
 	take(t, second, must(bundle(t, first, replication.Exporting{})))
 	take(t, first, must(bundle(t, second, replication.Exporting{}))) // once admitted, it signs its joining

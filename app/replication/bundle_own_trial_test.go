@@ -222,6 +222,10 @@ func (h *exchanges) importBadly(c *pc, file string) {
 }
 
 func (h *exchanges) importFile(ctx context.Context, c *pc, file string) {
+	if !c.hadWhole {
+		opened, _ := replication.Readable(h.t.Context(), c.Store, storetest.Must(os.ReadFile(file))) // it may not be for her
+		h.checkNames(c, opened)
+	}
 	h.watch(c, func() {
 		done, err := replication.Import(ctx, c.Store, file, replication.Importing{})
 		h.t.Logf("%s imports file %d: %d new, gave way %v, %d forks: %v", c.name, slices.Index(h.files, file), done.New, done.GaveWay, done.Forks, err)
@@ -328,10 +332,14 @@ func (h *exchanges) checkOnlyHers(c *pc) {
 		}
 		return err
 	}))
+	h.checkNames(c, held)
+}
+
+func (h *exchanges) checkNames(c *pc, held []byte) {
 	for room, host := range h.rooms {
 		isStranger := host.person != c.person && c != h.lea // she may have asked for that room as a lead
 		if isStranger && (bytes.Contains(held, room[:]) || host != h.lea && bytes.Contains(held, host.person[:])) {
-			h.t.Fatalf("%s's folder names %s or her room", c.name, host.name)
+			h.t.Fatalf("%s can find the ID of %s or her room", c.name, host.name)
 		}
 	}
 }

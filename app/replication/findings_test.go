@@ -65,7 +65,7 @@ func admitted(t *testing.T, registrar *sqlite.Store, who members.InvitePerson) *
 func TestTheRegistrarHearsOfComputersThatAnotherRefused(t *testing.T) {
 	registrar := found(t)
 	tom, ann := admitted(t, registrar, lead), admitted(t, registrar, host)
-	node := admitted(t, registrar, members.InvitePerson{Name: "Nia Webb", Org: "RA2", Roles: core.RoleAlwaysOn})
+	node := admitted(t, registrar, alwaysOn)
 	stranger := join(t, invited(t, registrar, members.InvitePerson{Name: "Sam Reed", Org: "RA2", Roles: core.RoleHost}))
 	carry(t, registrar, node)
 	before := sure(node.Length(t.Context()))

@@ -115,6 +115,8 @@ func invited(t testing.TB, s *sqlite.Store, c members.InvitePerson, reach ...gos
 var (
 	lead = members.InvitePerson{Name: "Tom Price", Org: "RA2", Roles: core.RoleLead}
 	host = members.InvitePerson{Name: "Ann Lee", Org: "RA2", Roles: core.RoleHost}
+
+	alwaysOn = members.InvitePerson{Name: "Always-on computer", Org: "RA2", Roles: core.RoleAlwaysOn}
 )
 
 func join(t testing.TB, i replication.Invitation) *sqlite.Store {

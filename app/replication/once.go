@@ -48,7 +48,9 @@ func progressed(was, now Status) bool {
 	const little = 1 << 10
 	passed := func(s Status) (n uint64) {
 		for _, p := range s.Peers {
-			n += p.In + p.Out
+			if !p.Visits { // each sends a list, even if nothing has changed
+				n += p.In + p.Out
+			}
 		}
 		return n
 	}

@@ -11,7 +11,7 @@ import (
 
 func TestAPhotoWaitsUntilAnotherComputerHasIt(t *testing.T) {
 	owner := found(t)
-	first, second := join(t, invited(t, owner, lead)), join(t, invited(t, owner, host))
+	first, second := join(t, invited(t, owner, lead)), join(t, invited(t, owner, alwaysOn))
 	photo := room(t, owner)
 	waits := func(when string, want int) {
 		t.Helper()
@@ -42,7 +42,7 @@ func TestAPhotoWaitsUntilAnotherComputerHasIt(t *testing.T) {
 func TestAHolderIsReplacedOnceAnotherAnswersInItsPlace(t *testing.T) {
 	owner := found(t)
 	var peers []replication.Peer
-	for i, who := range []members.InvitePerson{lead, host} {
+	for i, who := range []members.InvitePerson{lead, alwaysOn} {
 		when := now().Add(time.Duration(i) * time.Hour)
 		node, err := replication.Join(t.Context(), t.TempDir(), invited(t, owner, who), sqlite.Options{Now: func() time.Time { return when }})
 		if err != nil {
@@ -64,7 +64,7 @@ func TestAHolderIsReplacedOnceAnotherAnswersInItsPlace(t *testing.T) {
 func TestUpToDateMeansThatTheNodeHasEveryPhoto(t *testing.T) {
 	for _, sender := range []string{"owner", "carrier"} {
 		owner := found(t)
-		carrier, node := join(t, invited(t, owner, lead)), join(t, invited(t, owner, host))
+		carrier, node := join(t, invited(t, owner, lead)), join(t, invited(t, owner, alwaysOn))
 		carry(t, carrier, owner)
 		carry(t, node, owner, node)
 		do(t, node, members.PlaceNode{Addresses: []string{"127.0.0.1:1"}})

@@ -15,7 +15,7 @@ import (
 func TestAFullNodeIsBusyExceptForOtherNodes(t *testing.T) {
 	founder := found(t)
 	computer := func(name, org string) *sqlite.Store {
-		s := join(t, invited(t, founder, members.InvitePerson{Name: name, Org: org, Roles: core.RoleHost}))
+		s := join(t, invited(t, founder, members.InvitePerson{Name: name, Org: org, Roles: core.RoleLead}))
 		hand(t, founder, s)
 		hand(t, s, founder)
 		return s

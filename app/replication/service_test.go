@@ -85,14 +85,13 @@ func TestAnInvitationWorksWhileTheRegistrarIsOff(t *testing.T) {
 	c := start(t, third)
 	defer stop(t, c)
 	member(t, third)
-	equal(t, second, third)
 	me, err := third.Me(t.Context())
 	expect.NoError(t, err)
 	expect.Equal(t, me.Name, "Ann Lee")
 	expect.Equal(t, me.Roles, core.RoleHost)
 	again := start(t, registrar, at(second, b))
 	defer stop(t, again)
-	equal(t, registrar, third)
+	eventually(t, "the registrar knows her", func() bool { return admissionAt(t, registrar, third) == sqlite.AdmissionPartial })
 }
 
 func TestAJoinerGoesOnAfterARestart(t *testing.T) {
@@ -293,6 +292,6 @@ func TestCatchUpFetchesAllLogsTogether(t *testing.T) {
 	expect.NoError(t, err)
 	defer stop(t, sender)
 
-	once(t, join(t, invited(t, founder, host, at(founder, sender))))
+	once(t, join(t, invited(t, founder, alwaysOn, at(founder, sender))))
 	expect.Equal(t, <-logs, 2)
 }

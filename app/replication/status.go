@@ -92,6 +92,7 @@ type Peer struct {
 	InPool   bool           `json:"in_pool,omitzero"`
 	Seen     time.Time      `json:"seen,omitzero"`
 	Linked   bool           `json:"linked"`
+	Visits   bool           `json:"visits,omitzero"` // instead of a link, because one of the two is partial
 	InStep   bool           `json:"in_step"`
 	Lacks    uint64         `json:"lacks"` // entries that it has and we do not
 	Owes     uint64         `json:"owes"`  // entries that we have and it does not
@@ -229,7 +230,7 @@ func (s *Service) poll(ctx context.Context) {
 	}
 	now.Peers = slices.Grow(now.Peers, len(n.Peers))
 	for _, p := range n.Peers {
-		peer := Peer{Device: p.Device, Address: p.Address, AlwaysOn: p.AlwaysOn, InPool: p.InPool, Seen: p.Seen.UTC().Truncate(time.Second)}
+		peer := Peer{Device: p.Device, Address: p.Address, AlwaysOn: p.AlwaysOn, InPool: p.InPool, Visits: p.Visits, Seen: p.Seen.UTC().Truncate(time.Second)}
 		if l := p.Link; l != nil && l.Standing == replica.Member {
 			peer.Linked, peer.InStep, peer.Lacks, peer.Owes = true, l.InStep && !l.Fetching, l.Lacks, l.Owes
 			peer.In, peer.Out, peer.InSpeed, peer.OutSpeed = l.In, l.Out, l.InSpeed, l.OutSpeed

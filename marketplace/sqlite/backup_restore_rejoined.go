@@ -6,7 +6,9 @@ import (
 	"path/filepath"
 
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/sync/excerpt"
 	"settle.example/settle/sync/identity"
+	"settle.example/settle/sync/oplog"
 )
 
 // keepRejoined adds the folder's present entries to the backup s, if the folder has joined again since the backup was
@@ -30,7 +32,7 @@ func (s *Store) keepRejoined(ctx context.Context, sys *core.System, was core.Dev
 	if err := s.forgetSelf(ctx); err != nil { // so that the rest of the backup's own log is accepted
 		return nil, err
 	}
-	if err := s.copyEntries(ctx, present); err != nil {
+	if err := errors.Join(s.copyEntries(ctx, present), s.copyLoose(ctx, present)); err != nil {
 		return nil, err
 	}
 	return s.foldedSystem(ctx)
@@ -74,4 +76,45 @@ func (s *Store) copyEntries(ctx context.Context, from *Store) error {
 			return err
 		}
 	}
+}
+
+// copyLoose does the same for a partial store's other entries, such as her new invitation. It has checked them already.
+func (s *Store) copyLoose(ctx context.Context, from *Store) error {
+	var loose []*looseEntry
+	err := from.readers.look(ctx, func(q querier) error {
+		m, err := readMeta(ctx, q)
+		if err != nil {
+			return err
+		}
+		return q.each(ctx, "SELECT d.key, e.id, e.body"+looseEntries, nil, func(scan scanner) (err error) {
+			var at oplog.Place
+			var row int64
+			var item excerpt.Item
+			if err := scan(&at.Device, &row, &item.Body); err != nil {
+				return err
+			}
+			at.Seq = seqOfRow(row)
+			item.Sum = shortSum(m.system, at, item.Body)
+			if item.Private, item.State, err = partAt(ctx, q, row); err != nil {
+				return err
+			}
+			e, err := decodeLoose(m.system, at, &item)
+			loose = append(loose, e)
+			return err
+		})
+	})
+	if err != nil || len(loose) == 0 {
+		return err
+	}
+	return s.write(ctx, func(t *tx) error {
+		k := taking{t: t, ctx: ctx}
+		for _, e := range loose {
+			if _, body, err := k.heldAt(e.entry.Ref); err != nil {
+				return err
+			} else if body == nil {
+				k.added = append(k.added, e)
+			}
+		}
+		return errors.Join(t.becomePartial(ctx), k.add(), t.fold(ctx))
+	})
 }

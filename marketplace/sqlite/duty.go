@@ -82,9 +82,6 @@ func (w *logWriter) performAll(ctx context.Context) error {
 
 // nextDuties returns the first kind of duty that has anything due.
 func (w *logWriter) nextDuties(ctx context.Context) ([]sealedDraft, error) {
-	if w.t.meta.partial {
-		defer w.dropFullRoles()()
-	}
 	kinds := []func(context.Context) ([]sealedDraft, error){
 		w.keptAwayDuties, w.duties, w.safetyDuties, w.callDuties, w.helpDuties, w.copyDuties, w.signingDuties,
 	}
@@ -94,14 +91,6 @@ func (w *logWriter) nextDuties(ctx context.Context) ([]sealedDraft, error) {
 		}
 	}
 	return nil, nil
-}
-
-// dropFullRoles keeps a partial computer from the duties that need everyone's records. Its owner may have gained a role
-// before those have arrived.
-func (w *logWriter) dropFullRoles() (restore func()) {
-	roles, sealers := w.actor.Roles, w.sealer.actor.Roles
-	w.actor.Roles, w.sealer.actor.Roles = roles&^core.FullRoles, sealers&^core.FullRoles
-	return func() { w.actor.Roles, w.sealer.actor.Roles = roles, sealers }
 }
 
 // perform writes duties and reports whether all of them are in effect.

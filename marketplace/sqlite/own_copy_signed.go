@@ -82,7 +82,7 @@ func (w *logWriter) signingDuties(ctx context.Context) ([]sealedDraft, error) {
 	from, to := rowID(w.log.number, due.from), rowID(w.log.number, maxSeq)
 	var vouchers []core.DeviceID
 	switch {
-	case due.all && me.Manages() && !w.t.meta.partial:
+	case due.all && me.Manages():
 		from, to = 0, math.MaxInt64
 		for id := range w.t.sys.Devices {
 			if actor, ok := w.t.sys.ActorOf(id); ok && actor.Manages() {

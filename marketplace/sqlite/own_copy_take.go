@@ -97,11 +97,8 @@ func (k *taking) take() error {
 		k.added = nil
 		return nil
 	}
-	if !t.meta.partial {
-		t.meta.partial = true
-		if err := errors.Join(t.set(k.ctx, settingPartial, "yes"), t.oweAllDuties(k.ctx)); err != nil {
-			return err
-		}
+	if err := t.becomePartial(k.ctx); err != nil {
+		return err
 	}
 	if len(k.x.NotHers) > 0 {
 		if err := t.writeNote(k.ctx, settingNotHers, k.x.NotHers); err != nil {
@@ -118,6 +115,14 @@ func (k *taking) take() error {
 		}
 	}
 	return nil
+}
+
+func (t *tx) becomePartial(ctx context.Context) error {
+	if t.meta.partial {
+		return nil
+	}
+	t.meta.partial = true
+	return errors.Join(t.set(ctx, settingPartial, "yes"), t.oweAllDuties(ctx))
 }
 
 // compare returns the entries that are not here, and the signatures that came with them.

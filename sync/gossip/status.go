@@ -32,6 +32,8 @@ type Peer struct {
 	Seen     time.Time // when it was last connected with; zero: never
 	// Link is the state of the link with it; nil if there is none.
 	Link *replica.PeerState
+	// Visits is true if Link describes recent visits instead.
+	Visits bool
 }
 
 // Status returns a snapshot. After Close no peer has a link.
@@ -61,7 +63,7 @@ func (n *Node) Status(ctx context.Context) Status {
 			s.Peers = append(s.Peers, Peer{Device: links[i].Peer})
 		}
 		if links[i].Standing != replica.Partial {
-			s.Peers[at].Link, s.Peers[at].Seen = &links[i], now
+			s.Peers[at].Link, s.Peers[at].Seen, s.Peers[at].Visits = &links[i], now, false
 		}
 	}
 	return s
@@ -74,7 +76,7 @@ func (p *peers) all(now time.Time) []Peer {
 	all := slices.Grow([]Peer(nil), len(p.devices))
 	for _, d := range p.devices {
 		peer := Peer{Device: d.id, Address: d.pooled, AlwaysOn: d.alwaysOn, InPool: d.pooled != "", Seen: d.seen, Link: d.visit.asLink(d.id, now)}
-		if peer.InPool {
+		if peer.Visits = peer.Link != nil; peer.InPool {
 			peer.Seen = now
 		}
 		all = append(all, peer)

@@ -90,6 +90,8 @@ SETTLE_BENCH_CHART=$work/chart beside bench/home 'BenchmarkChart$' -benchtime 21
 measure bench/safety 'BenchmarkSafety$' -count 1 -benchtime 25x
 SETTLE_BENCH_MEMBERS=$work/members measure bench/members 'Members/(join|lead|commands)' -count 1 -benchtime 25x
 SETTLE_BENCH_MEMBERS=$work/members measure bench/members 'Members/import' -count 1 -benchtime "${runs}x"
+SETTLE_BENCH_MEMBERS=$work/members measure bench/owncopy 'OwnCopy/host' -count 1 -benchtime 15x
+SETTLE_BENCH_MEMBERS=$work/members measure bench/owncopy 'OwnCopy/(source|upgrade)' -count 1 -benchtime "${runs}x"
 SETTLE_BENCH_MEMBERS=$work/members measure bench/node 'BenchmarkNode$' -count 1 -benchtime 1x
 beside app/replication 'Benchmark(Share|Act)$'
 SETTLE_ENTRIES=50000 SETTLE_SECONDS=15 measure app/replication 'Benchmark(CatchUpLong|FiftyStores)$' -count 1 -benchtime 1x

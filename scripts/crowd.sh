@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # Starts 200 real settlectl processes, each with its own data folder, key and invitation, on one always-on computer.
-# One of them makes a change, and all must receive it. So must they after the always-on computer restarts.
+# Every tenth is a lead's, and the rest are hosts'. A lead changes her phone number, and all must receive it. So must they
+# after the always-on computer restarts.
 #
 #   COMPUTERS=200 scripts/crowd.sh
 #
@@ -52,17 +53,19 @@ within() {
   printf '%s: %s s\n' "$2" $((SECONDS - began))
 }
 listens() { [ "$(ctl node status | jq .connected)" = true ]; }
-# all_hold ENTRIES reads the status files, since starting 200 more processes would be most of the work.
-all_hold() { jq -es --argjson n "$1" 'all(.connected and .in_step > 0 and .entries >= $n)' pc*/replication.json >/dev/null; }
-entries() { ctl "$1" status | jq .entries; }
-all_caught_up() { all_hold "$(entries node)"; }
+# The status files are read directly, since starting 200 more processes would be most of the work.
+held() { jq -cs 'map(.entries)' pc*/replication.json; }
+all_in_step() { jq -es 'all(.connected and .in_step > 0 and .shared == .own)' pc*/replication.json >/dev/null; }
+all_hold_more_than() { all_in_step && jq -en --argjson was "$1" --argjson is "$(held)" '[$was, $is] | transpose | all(.[1] > .[0])' >/dev/null; }
+is_lead() { (($1 % 10 == 1)); }
 change() { ctl pc1 member contact --phone "01632 96000$1" >/dev/null; }
 
 ctl node found --system 'Invented system' --org RA2 --person 'Reg Invented' --roles coordinator,registrar >/dev/null
 start_node
 within 30 'The always-on computer is running' listens
 for ((i = 1; i <= computers; i++)); do
-  ctl node invite --org RA2 --person "Host Invent$(tr 0-9 a-j <<<"$i")" --roles host --out "pc$i.inv" --address "$address" >/dev/null
+  if is_lead "$i"; then role=lead; else role=host; fi
+  ctl node invite --org RA2 --person "Ann Invent$(tr 0-9 a-j <<<"$i")" --roles "$role" --out "pc$i.inv" --address "$address" >/dev/null
   ctl "pc$i" join "pc$i.inv" --listen none --no-discover >/dev/null
 done
 printf '%s computers have joined: %s s\n' "$computers" "$SECONDS"
@@ -71,17 +74,27 @@ for ((i = 1; i <= computers; i++)); do
   run "pc$i" --listen none &
   pcs+=($!)
 done
-within 300 'All have started and caught up' all_caught_up
+within 300 'All have started and caught up' all_in_step
+before=$(held)
 change 1
-within 60 'All have received a change' all_hold "$(entries pc1)"
+within 60 'All have received a change' all_hold_more_than "$before"
 
+before=$(held)
 kill "$node" && wait "$node"
 change 2
 start_node
-within 300 'All have received a change made while the always-on computer was off' all_hold "$(entries pc1)"
+within 300 'All have received a change made while the always-on computer was off' all_hold_more_than "$before"
 
-digest=$(ctl node digest | jq -r .digest)
-for ((i = 1; i <= computers; i++)); do
-  [ "$(ctl "pc$i" digest | jq -r .digest)" = "$digest" ] || fail "computer $i holds something else"
+ctl "pc$computers" member contact --phone '01632 960003' >/dev/null
+within 60 'The last one has shared a change' all_in_step
+digest() { ctl "$1" digest | jq -r .digest; }
+leads_agree() {
+  for ((i = 1; i <= computers; i++)); do
+    if is_lead "$i" && [ "$(digest "pc$i")" != "$(digest node)" ]; then return 1; fi
+  done
+}
+within 60 'Every lead holds the same as the always-on computer' leads_agree
+for ((i = 2; i <= computers; i++)); do
+  is_lead "$i" || [ "$(ctl "pc$i" members | jq '[.[] | select(.roles == ["host"])] | length')" = 1 ] || fail "computer $i knows other hosts"
 done
-printf 'All %s computers hold the same as the always-on computer.\n' "$computers"
+printf 'No host knows of another.\n'

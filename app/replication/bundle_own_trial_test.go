@@ -1,3 +1,5 @@
+//go:build trials
+
 package replication_test
 
 import (

@@ -218,6 +218,10 @@ func (s *Service) poll(ctx context.Context) {
 	if err != nil {
 		return
 	}
+	loose, err := s.store.LooseCount(ctx)
+	if err != nil {
+		return
+	}
 	n := s.node.Status(ctx)
 	now := Status{At: time.Now().UTC().Truncate(time.Second), Connected: true, Device: n.Self, Listens: n.Address, Pool: n.Pool, Own: local}
 	now.Silent, now.Tip = n.Silent, tip.String()
@@ -273,7 +277,7 @@ func (s *Service) poll(ctx context.Context) {
 		now.Trouble, now.TroubleAt = TroubleNone, ""
 	}
 	s.mu.Lock()
-	now.Entries, now.PortTaken = s.entries, s.portTaken
+	now.Entries, now.PortTaken = s.entries+loose, s.portTaken
 	now.SharedAt, now.SharedBy, now.Ahead = s.status.SharedAt, s.status.SharedBy, s.status.Ahead
 	now.Shared, now.Holders = s.status.Shared, s.status.Holders
 	now.mergeHolders(slices.Concat(confirmed, brought, s.visitors), counts)

@@ -18,7 +18,11 @@ import (
 	"settle.example/settle/app/replication"
 	"settle.example/settle/bench/largesystem"
 	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	roles "settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/sqlite"
+	"settle.example/settle/marketplace/sqlite/storetest"
 	"settle.example/settle/sync/gossip"
 	"settle.example/settle/sync/identity"
 	"settle.example/settle/sync/oplog"
@@ -112,6 +116,7 @@ func (t *trust) copyOf(folder string) string {
 func (t *trust) connectLead() {
 	ctx := t.b.Context()
 	t.lead = must(sqlite.Open(ctx, t.copyOf(largesystem.Lead), sqlite.Options{}))
+	t.giveFullRoles()
 	service := must(replication.Start(ctx, t.lead, replication.Options{
 		Peers: []gossip.Address{{Address: t.node.address}},
 		Tune:  func(c *gossip.Config) { c.Network = &gossip.TCP{} },
@@ -129,6 +134,26 @@ func (t *trust) connectLead() {
 			t.friday = append(t.friday, h)
 		}
 	}
+}
+
+// giveFullRoles lets the hosts' keys open links. bench/owncopy measures partial computers.
+func (t *trust) giveFullRoles() {
+	ctx := t.b.Context()
+	registrar := must(sqlite.Open(ctx, t.copyOf(largesystem.Registrar), sqlite.Options{}))
+	defer storetest.Closing(t.b, registrar)()
+	var changes command.Batch
+	must(0, registrar.WithView(ctx, func(v command.View) error {
+		changed := map[core.ID]bool{}
+		for id, d := range v.System().Devices {
+			if p := v.System().Persons[d.Person]; slices.Contains(t.keys, id.String()) && !changed[p.ID] {
+				changed[p.ID] = true
+				changes.Commands = append(changes.Commands, roles.ChangeRoles{Person: p.ID, Org: p.Org, Roles: p.Roles | core.RoleAlwaysOn})
+			}
+		}
+		return nil
+	}))
+	must(registrar.Do(ctx, changes))
+	storetest.Carry(t.b, registrar, t.lead)
 }
 
 // startDesktops starts computers at once and from one address until there are so many, and waits until all have

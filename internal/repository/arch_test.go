@@ -78,7 +78,7 @@ var rules = append(floorRules(), []rule{
 	{
 		from: []string{store},
 		only: []string{
-			"std", "~/internal/...", "~/assets", "~/marketplace/...", "~/sync/oplog", "~/sync/identity",
+			"std", "~/internal/...", "~/assets", "~/marketplace/...", "~/sync/oplog", "~/sync/identity", "~/sync/excerpt",
 			sqlite, "golang.org/x/sys/...", "golang.org/x/image/...", "golang.org/x/text/...", "github.com/klauspost/compress/...", "github.com/gofrs/flock",
 		},
 		why: "the store keeps the log and its projections, signs and seals what it writes: it knows the market with its reference data, the log's bytes and the keys, no window and no network",

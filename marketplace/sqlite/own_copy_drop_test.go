@@ -64,6 +64,9 @@ func TestARequestThatOnlyAHostHoldsIsDroppedOnceItCannotCome(t *testing.T) {
 	expect.Equal(t, l.hostHas(lost), false)
 	expect.Len(t, storetest.Must(l.host.Agenda(t.Context(), today.Query{Kind: "booking_missing", Limit: 5})).Tasks, 1)
 
+	from := core.DateOf(l.clock.Time) + 35
+	storetest.Do(t, l.host, rooms.OpenDates{Room: l.room, Ranges: []core.Range{{From: from, To: from + 28}}})
+	storetest.Visit(t, l.host, l.founder)
 	next := l.request(l.founder)
 	storetest.Visit(t, l.host, l.founder)
 	storetest.Do(t, l.host, bookings.AcceptBooking{Booking: next})

@@ -1,6 +1,7 @@
 package sqlite
 
 import (
+	"cmp"
 	"reflect"
 	"slices"
 
@@ -73,7 +74,10 @@ func (c *copier) planDue(g openAgreement) ([]core.Draft, error) {
 	if g.isStay {
 		isNeeded, err = c.readHostsPlan(&now)
 	} else {
+		// An earlier copy may name the guest's other record, from before a merge. Its turn must not outlive the search.
+		earlier, failed := c.copiesAbout(c.ctx, core.PlanCopied{}, g.About)
 		lastDay, err = c.readVolunteersPlan(&now)
+		isNeeded, err = len(earlier) > 0, cmp.Or(failed, err)
 	}
 	if err != nil {
 		return nil, err

@@ -159,7 +159,7 @@ func (g *keyGuard) mayDrop(e *storedEntry) bool {
 	}
 	switch e.entry.Fact.(type) {
 	case *core.RingMade, *core.RingGranted:
-		if author := e.entry.Ref.Device; !g.owners.successors[author].IsZero() || admissionOf(g.sys, author) == AdmissionRevoked {
+		if !g.owners.successors[e.entry.Ref.Device].IsZero() {
 			return true
 		}
 	}

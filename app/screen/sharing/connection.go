@@ -151,7 +151,7 @@ func (s *screen) Help() []ui.HelpSection {
 			"manages the room’s calendar decides who gets them. Both people will see the same result."},
 		{Heading: "Who can see personal details", Body: "Guests’ names, home addresses and messages are encrypted. " +
 			"Computers without permission pass them on but cannot read them. Members’ names, listings, offers of help and " +
-			"the dates and rents of bookings are stored on every computer without encryption."},
+			"the dates and rents of bookings are not encrypted. Hosts’ and volunteers’ computers only get their own records."},
 		{Heading: "Changes not applied", Body: "Some changes depend on information that has not arrived yet. " +
 			"Settle applies them automatically when the information arrives. " +
 			"Settle also keeps a record of rejected changes, so everyone can see who tried to make them."},

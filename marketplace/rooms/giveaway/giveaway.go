@@ -16,7 +16,7 @@ import (
 const Why = "Every member can read a listing, so it should not give an address, contact details or a way to get in."
 
 // CopiesRemain is what [Remove] cannot do.
-const CopiesRemain = "Earlier text stays on every member’s computer, so any code or password in it should be changed."
+const CopiesRemain = "Earlier text stays on other computers, so any code or password in it should be changed."
 
 // Check returns the words without such details, and sentences that name each one. They are empty if there is none.
 func Check(w rooms.RoomWords, supply core.Supply, known ...Known) (safe rooms.RoomWords, found string) {

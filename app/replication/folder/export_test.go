@@ -1,10 +1,13 @@
 package folder
 
 import (
+	"bytes"
 	"context"
+	"io"
 	"io/fs"
 	"path/filepath"
 
+	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/sync/identity"
 )
 
@@ -91,9 +94,25 @@ func (f *Folder) On(c *Copy) *Folder {
 }
 
 // AsEarlier makes the folder read and write only version 1, as 0.12.0 does.
-func (f *Folder) AsEarlier() { f.transfer = version1{f.transfer} }
+func (f *Folder) AsEarlier() { f.transfer = version1{f.transfer, f.store} }
 
-type version1 struct{ Transfer }
+type version1 struct {
+	Transfer
+	store *sqlite.Store
+}
+
+// Open knows nothing of envelopes.
+func (t version1) Open(ctx context.Context, file []byte) ([]byte, error) {
+	_, key, err := t.store.Identity(ctx)
+	if err != nil {
+		return nil, err
+	}
+	plain, err := identity.DecryptFile(bytes.NewReader(file), key.Key())
+	if err != nil {
+		return nil, err
+	}
+	return io.ReadAll(plain)
+}
 
 func (t version1) Header(ctx context.Context) (Header, error) {
 	h, err := t.Transfer.Header(ctx)
@@ -107,6 +126,11 @@ func (t version1) ReadHeader(file []byte) (Header, error) {
 		return Header{}, ErrNewer
 	}
 	return h, err
+}
+
+// Open returns the part of a file that is for this computer.
+func (f *Folder) Open(ctx context.Context, file []byte) ([]byte, error) {
+	return f.transfer.Open(ctx, file)
 }
 
 // Describe returns the header and purpose of a decrypted file.

@@ -3,7 +3,6 @@ package folder_test
 import (
 	"bytes"
 	"fmt"
-	"io"
 	"maps"
 	"os"
 	"path/filepath"
@@ -18,12 +17,14 @@ import (
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/computer"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/markettest"
 	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite"
+	"settle.example/settle/marketplace/sqlite/storetest"
 	"settle.example/settle/sync/identity"
 	"settle.example/settle/sync/oplog"
 )
@@ -43,6 +44,7 @@ type world struct {
 
 type write struct {
 	by   string
+	name string
 	at   time.Duration
 	size int
 }
@@ -84,12 +86,24 @@ func newWorld(t testing.TB) (*world, *laptop) {
 	return w, sue.use()
 }
 
+const leadAndHost = core.RoleLead | core.RoleHost
+
 // newScheme adds a lead and a host, and lets all three catch up.
 func newScheme(t testing.TB) (w *world, sue, tom, hana *laptop) {
+	return newSchemeWith(t, core.RoleHost)
+}
+
+func newSchemeWith(t testing.TB, hanas core.Roles) (w *world, sue, tom, hana *laptop) {
 	w, sue = newWorld(t)
-	tom, hana = sue.admit("Tom", core.RoleLead).use(), sue.admit("Hana", core.RoleHost).use()
+	tom, hana = sue.admit("Tom", core.RoleLead).use(), sue.admit("Hana", hanas).use()
 	w.converge(w.all...)
 	return w, sue, tom, hana
+}
+
+// fullAndPartial runs a test with roles that give a host each kind of computer.
+func fullAndPartial(t *testing.T, test func(t *testing.T, roles core.Roles)) {
+	t.Run("full", func(t *testing.T) { test(t, leadAndHost) })
+	t.Run("partial", func(t *testing.T) { test(t, core.RoleHost) })
 }
 
 func (w *world) add(name string, store *sqlite.Store) *laptop {
@@ -117,7 +131,7 @@ func (c *laptop) upload(name string, content []byte) {
 		return
 	}
 	w.cloud[name] = content
-	w.writes = append(w.writes, write{c.name, time.Duration(w.elapsed.Load()), len(content)})
+	w.writes = append(w.writes, write{c.name, name, time.Duration(w.elapsed.Load()), len(content)})
 	if w.onWrite != nil {
 		w.onWrite(c, content)
 	}
@@ -139,8 +153,12 @@ func (c *laptop) download() {
 }
 
 func (c *laptop) invite(who members.InvitePerson) replication.Invitation {
+	return c.inviteBy(replication.InvitationFile{Records: true}, who)
+}
+
+func (c *laptop) inviteBy(kind replication.InvitationFile, who members.InvitePerson) replication.Invitation {
 	ctx, file := c.w.Context(), filepath.Join(c.w.TempDir(), "invitation.settle")
-	expect.NoError(c.w, replication.InvitationFile{Records: true}.Save(ctx, c.Store, file, must(c.Invite(ctx, who))))
+	expect.NoError(c.w, kind.Save(ctx, c.Store, file, must(c.Invite(ctx, who))))
 	return must(replication.ReadInvitation(file))
 }
 
@@ -172,7 +190,8 @@ func (w *world) round(on ...*laptop) {
 	}
 }
 
-// converge plays rounds until one writes nothing, and expects the same records everywhere.
+// converge plays rounds until one writes nothing. It expects the same records on every full computer, and each partial
+// one to have its share of them.
 func (w *world) converge(on ...*laptop) {
 	w.Helper()
 	for rounds, before := 0, -1; before != len(w.writes); rounds++ {
@@ -180,13 +199,23 @@ func (w *world) converge(on ...*laptop) {
 		before = len(w.writes)
 		w.round(on...)
 	}
-	for _, c := range on[1:] {
+	source := on[slices.IndexFunc(on, func(c *laptop) bool { return !c.isPartial() })]
+	for _, c := range on {
 		if len(on) == len(w.all) {
 			expect.Equal(w, c.standing().Fault(), "", c.name)
 		}
-		expect.Equal(w, c.vector(), on[0].vector(), c.name, c.pass().Problem)
-		expect.Equal(w, must(c.Digest(w.Context())), must(on[0].Digest(w.Context())), c.name)
+		if expect.Equal(w, c.isPartial(), source.takesForPartial(c), c.name, "is partial"); c.isPartial() {
+			answer := storetest.AnswerTo(w, c.Store, source.Store)
+			expect.Equal(w, answer.Lacks+len(answer.Ranges), 0, c.name, "lacks entries", c.pass().Problem)
+			continue
+		}
+		expect.Equal(w, c.vector(), source.vector(), c.name, c.pass().Problem)
+		expect.Equal(w, must(c.Digest(w.Context())), must(source.Digest(w.Context())), c.name)
 	}
+}
+
+func (c *laptop) takesForPartial(other *laptop) bool {
+	return must(c.Admission(c.w.Context(), other.id())) == sqlite.AdmissionPartial
 }
 
 // rest leaves the computers running until receipts, routine files and deletions are done.
@@ -201,6 +230,8 @@ func (w *world) rest(on ...*laptop) {
 func (c *laptop) id() oplog.DeviceID          { return oplog.DeviceID(c.Device()) }
 func (c *laptop) vector() oplog.VersionVector { return must(c.Vector(c.w.Context())) }
 func (c *laptop) isLocked() bool              { return must(c.Me(c.w.Context())).Removed }
+func (c *laptop) isPartial() bool             { return must(c.IsPartial(c.w.Context())) }
+func (c *laptop) person() core.ID             { return must(c.Me(c.w.Context())).Person }
 func (c *laptop) status() replication.Status {
 	return must(replication.CurrentStatus(c.w.Context(), c.Store))
 }
@@ -222,12 +253,8 @@ func (c *laptop) newName() string {
 
 // decrypt returns nil if the file is not for this computer.
 func (c *laptop) decrypt(content []byte) []byte {
-	_, key := c.identity()
-	plain, err := identity.DecryptFile(bytes.NewReader(content), key.Key())
-	if err != nil {
-		return nil
-	}
-	return must(io.ReadAll(plain))
+	plain, _ := c.shared.Open(c.w.Context(), content)
+	return plain
 }
 
 func (c *laptop) do(command command.Command) command.Receipt {
@@ -266,6 +293,23 @@ func (c *laptop) listRoom() core.ID {
 	}).Began[0]
 }
 
+func (c *laptop) rooms() int {
+	return len(must(c.Rooms(c.w.Context(), rooms.RoomFilter{})))
+}
+
+// request books a room for a new guest. Requests for different weeks do not overlap.
+func (c *laptop) request(room core.ID, week int) command.Receipt {
+	from := c.w.today() + 35 + core.Date(7*week)
+	return c.do(bookings.RequestBooking{Room: room, Arrivals: c.addGuest().Began[:1], Dates: core.Range{From: from, To: from + 7}})
+}
+
+func (c *laptop) stateOf(booking command.Receipt) core.BookingState {
+	c.w.Helper()
+	detail, err := c.BookingDetail(c.w.Context(), booking.Began[0])
+	expect.NoError(c.w, err, c.name)
+	return detail.State
+}
+
 func (c *laptop) raiseConcern() core.Ref {
 	_, guardian := c.w.all[0].identity()
 	return c.do(members.SealLetter{
@@ -280,6 +324,12 @@ func (c *laptop) image() string {
 	expect.NoError(c.w, os.CopyFS(image, os.DirFS(c.Dir())))
 	c.attach(c.w.open(c.Dir()))
 	return image
+}
+
+// rollBack puts an image in place of the data folder.
+func (c *laptop) rollBack(image string) {
+	expect.NoError(c.w, c.Close())
+	c.attach(c.w.open(image))
 }
 
 func (w *world) open(dir string) *sqlite.Store {
@@ -319,26 +369,27 @@ func TestTwoTrustsRequestOneBed(t *testing.T) {
 }
 
 func TestARollbackLosesNothing(t *testing.T) {
-	for _, afterwards := range []int{0, 1, 5} {
-		t.Run(fmt.Sprint("3 lost and ", afterwards, " written"), func(t *testing.T) {
-			w, sue, tom, _ := newScheme(t)
-			image := tom.image()
-			for range 3 {
-				tom.addGuest()
-			}
-			w.rest(w.all...)
-			expect.NoError(t, tom.Close())
-			tom.attach(w.open(image))
-			for range afterwards {
-				tom.addGuest()
-			}
-			expect.Contains(t, tom.sync().Problem, "backup or copy")
-			w.rest(w.all...)
-			expect.Equal(t, sue.guests(), 3+afterwards)
-			expect.Len(t, must(sue.Cuts(t.Context())), 0, "forks")
-			expect.Len(t, w.names(), 3)
-		})
-	}
+	fullAndPartial(t, func(t *testing.T, roles core.Roles) {
+		for _, afterwards := range []int{0, 1, 5} {
+			t.Run(fmt.Sprint("3 lost and ", afterwards, " written"), func(t *testing.T) {
+				w, sue, _, hana := newSchemeWith(t, roles)
+				image := hana.image()
+				for range 3 {
+					hana.listRoom()
+				}
+				w.rest(w.all...)
+				hana.rollBack(image)
+				for range afterwards {
+					hana.listRoom()
+				}
+				expect.Contains(t, hana.sync().Problem, "backup or copy")
+				w.rest(w.all...)
+				expect.Equal(t, []int{sue.rooms(), hana.rooms()}, []int{3 + afterwards, 3 + afterwards})
+				expect.Len(t, must(sue.Cuts(t.Context())), 0, "forks")
+				expect.Len(t, w.names(), 3)
+			})
+		}
+	})
 }
 
 func (w *world) names() (all []string) {
@@ -349,38 +400,45 @@ func (w *world) names() (all []string) {
 }
 
 func TestBothCopiesOfADataFolderKeepTheirWork(t *testing.T) {
-	for _, atOnce := range []bool{false, true} {
-		t.Run(fmt.Sprint("at once ", atOnce), func(t *testing.T) {
-			w, sue, tom, _ := newScheme(t)
-			twin := w.add("Twin", w.open(tom.image()))
-			w.converge(w.all...)
-			tom.addGuest()
-			twin.addGuest()
-			if atOnce {
-				tom.pass()
-				twin.pass()
-			}
-			w.rest(w.all...)
-			expect.Equal(t, sue.guests(), 2)
-			expect.NotEqual(t, tom.Device(), twin.Device())
-		})
-	}
+	fullAndPartial(t, func(t *testing.T, roles core.Roles) {
+		for _, atOnce := range []bool{false, true} {
+			t.Run(fmt.Sprint("at once ", atOnce), func(t *testing.T) {
+				w, sue, _, hana := newSchemeWith(t, roles)
+				twin := w.add("Twin", w.open(hana.image()))
+				w.converge(w.all...)
+				hana.listRoom()
+				w.wait(time.Second)
+				twin.listRoom()
+				if atOnce {
+					hana.pass()
+					twin.pass()
+				}
+				w.rest(w.all...)
+				expect.Equal(t, []int{sue.rooms(), hana.rooms(), twin.rooms()}, []int{2, 2, 2})
+				expect.NotEqual(t, hana.Device(), twin.Device())
+			})
+		}
+	})
 }
 
 func TestReturningAfter40Days(t *testing.T) {
-	w, sue, tom, hana := newScheme(t)
-	hana.listRoom()
-	tom.addGuest()
-	w.rest(sue, tom)
-	w.wait(40 * day)
-	w.rest(sue, tom)
-	expect.Len(t, w.names(), 2, "the absent computer's files go")
-	isStale := func() bool { return must(hana.Delivery(t.Context())).Warning() != "" }
-	hana.sync()
-	expect.Equal(t, isStale(), true, "the files are new, but do not have what she lacks")
-	w.converge(hana, sue) // and Tom is now away
-	expect.Equal(t, isStale(), false)
-	expect.Equal(t, hana.vector()[tom.id()], tom.vector()[tom.id()])
+	fullAndPartial(t, func(t *testing.T, roles core.Roles) {
+		w, sue, tom, hana := newSchemeWith(t, roles)
+		room := hana.listRoom()
+		w.converge(w.all...)
+		hana.listRoom()
+		booking := tom.request(room, 0)
+		w.rest(sue, tom)
+		w.wait(40 * day)
+		w.rest(sue, tom)
+		expect.Len(t, w.names(), 2, "the absent computer's files go")
+		hana.sync()
+		expect.NotEqual(t, hana.standing().Warning(), "", "the files are new, but do not have what she lacks")
+		w.converge(hana, sue) // and Tom is now away
+		expect.Equal(t, hana.standing().Warning(), "")
+		expect.Equal(t, hana.stateOf(booking), sue.stateOf(booking))
+		expect.Equal(t, sue.rooms(), 2)
+	})
 }
 
 func TestJoiningWhileTheInviterIsOff(t *testing.T) {
@@ -389,6 +447,35 @@ func TestJoiningWhileTheInviterIsOff(t *testing.T) {
 	expect.Contains(t, lea.pass().Company(), "your scheme’s folder")
 	tom.addGuest()
 	w.converge(tom, lea)
+}
+
+func TestAHostCanJoinOnceAnyFullComputerHasHerInvitation(t *testing.T) {
+	w, sue, tom, _ := newScheme(t)
+	nora := sue.admit("Nora", core.RoleHost).use()
+	nora.listRoom()
+	for range 3 {
+		w.round(tom, nora)
+	}
+	expect.Equal(t, tom.rooms(), 0, "she holds no log that could show him the invitation")
+	expect.Contains(t, nora.pass().Company(), "when a colleague next has Settle open")
+	sue.carry(tom)
+	w.converge(tom, nora)
+	expect.Equal(t, tom.rooms(), 1)
+}
+
+func TestJoiningWithoutRecords(t *testing.T) {
+	fullAndPartial(t, func(t *testing.T, roles core.Roles) {
+		w, sue, tom, hana := newScheme(t)
+		nora := w.join(sue.inviteBy(replication.InvitationFile{}, members.InvitePerson{Name: "Nora", Org: "RA2", Roles: roles})).use()
+		w.round(tom, hana, nora)
+		expect.Equal(t, nora.pass().Company(), computer.WaitsForInviter)
+		w.converge(w.all...)
+		room := nora.listRoom()
+		w.converge(w.all...)
+		booking := tom.request(room, 0)
+		w.converge(w.all...)
+		expect.Equal(t, nora.stateOf(booking), core.StateRequested)
+	})
 }
 
 func TestAnInvitationOnlyWorksOnce(t *testing.T) {
@@ -414,42 +501,63 @@ func TestOneComputerBridgesForAnother(t *testing.T) {
 }
 
 func TestARemovedComputerLocksAndCanBeInvitedAgain(t *testing.T) {
-	w, sue, tom, hana := newScheme(t)
-	old, person := maps.Clone(w.cloud), must(hana.Me(t.Context())).Person
-	sue.do(members.RevokeDevice{Device: hana.Device()})
-	w.converge(sue, tom)
-	expect.Contains(t, hana.sync().Problem, "has been removed")
-	clear(hana.disk.Files)
-	for name, content := range old {
-		hana.disk.Put(name, content)
-	}
-	hana.pass()
-	expect.Equal(t, hana.isLocked(), true, "after putting old files back")
+	fullAndPartial(t, func(t *testing.T, roles core.Roles) {
+		w, sue, tom, hana := newSchemeWith(t, roles)
+		room := hana.listRoom()
+		w.converge(w.all...)
+		old, person := maps.Clone(w.cloud), hana.person()
+		sue.do(members.RevokeDevice{Device: hana.Device()})
+		w.converge(sue, tom)
+		expect.Contains(t, hana.sync().Problem, "has been removed")
+		clear(hana.disk.Files)
+		for name, content := range old {
+			hana.disk.Put(name, content)
+		}
+		hana.pass()
+		expect.Equal(t, hana.isLocked(), true, "after putting old files back")
 
-	expect.NoError(t, replication.JoinAgain(t.Context(), hana.Store, sue.invite(members.InvitePerson{Person: person})))
-	w.rest(w.all...)
-	expect.Equal(t, hana.isLocked(), false)
+		expect.NoError(t, replication.JoinAgain(t.Context(), hana.Store, sue.invite(members.InvitePerson{Person: person})))
+		w.rest(w.all...)
+		expect.Equal(t, hana.isLocked(), false)
+		booking := tom.request(room, 0)
+		w.converge(w.all...)
+		expect.Equal(t, hana.stateOf(booking), core.StateRequested)
+	})
 }
 
 func TestSomeoneWhoIsNotYetAReaderCannotPassABookingOn(t *testing.T) {
-	w, sue, tom, hana := newScheme(t)
-	nia := sue.admit("Nia", core.RoleLead)
-	nia.carry(sue)
-	w.rest(sue, tom, hana)
-	sue.carry(nia)
-	sue.do(members.RevokeDevice{Device: hana.Device()})
-	w.converge(sue, tom)
-	guest := tom.addGuest().Refs[0]
-	tom.sync()
-	last := nia.queue[len(nia.queue)-1]
-	carried := filepath.Join(t.TempDir(), last.name)
-	expect.NoError(t, os.WriteFile(carried, last.content, 0o600))
-	_, err := replication.Import(t.Context(), nia.Store, carried, replication.Importing{})
-	expect.Contains(t, core.Sentence(err), "depends on changes")
-	nia.disk.Put(last.name, last.content) // only Tom's file has arrived
-	must(nia.shared.Use(t.Context(), w.path, false))
-	expect.Equal(t, nia.holds(guest), false)
-	w.converge(tom, nia)
+	for name, end := range endings {
+		t.Run(name, func(t *testing.T) {
+			w, sue, tom, hana := newSchemeWith(t, leadAndHost)
+			nia := sue.admit("Nia", core.RoleLead)
+			nia.carry(sue)
+			w.rest(sue, tom, hana)
+			sue.carry(nia)
+			sue.do(end(hana))
+			w.converge(sue, tom)
+			guest := tom.addGuest().Refs[0]
+			tom.sync()
+			last := nia.queue[len(nia.queue)-1]
+			carried := filepath.Join(t.TempDir(), last.name)
+			expect.NoError(t, os.WriteFile(carried, last.content, 0o600))
+			_, err := replication.Import(t.Context(), nia.Store, carried, replication.Importing{})
+			expect.Contains(t, core.Sentence(err), "depends on changes")
+			nia.disk.Put(last.name, last.content) // only Tom's file has arrived
+			must(nia.shared.Use(t.Context(), w.path, false))
+			expect.Equal(t, nia.holds(guest), false)
+			w.converge(tom, nia)
+		})
+	}
+}
+
+// endings are the ways in which a full computer stops getting everything.
+var endings = map[string]func(*laptop) command.Command{
+	"removal":          func(c *laptop) command.Command { return members.RevokeDevice{Device: c.Device()} },
+	"loss of the role": func(c *laptop) command.Command { return c.becomes(core.RoleHost) },
+}
+
+func (c *laptop) becomes(roles core.Roles) command.Command {
+	return members.ChangeRoles{Person: c.person(), Org: "RA2", Roles: roles}
 }
 
 // unsign re-encrypts a file for a computer with its signature spoilt, as anyone who knows that computer's key could.
@@ -488,41 +596,45 @@ func TestAFileFromTheFolderCanBeImportedByHand(t *testing.T) {
 }
 
 func TestAConcernWaitsForTheNextFile(t *testing.T) {
-	w, sue, _, hana := newScheme(t)
-	concern := hana.raiseConcern()
-	w.round(hana, sue)
-	expect.Equal(t, sue.holds(concern), false)
-	w.wait(time.Hour)
-	w.round(hana, sue)
-	expect.Equal(t, sue.holds(concern), true)
+	fullAndPartial(t, func(t *testing.T, roles core.Roles) {
+		w, sue, _, hana := newSchemeWith(t, roles)
+		concern := hana.raiseConcern()
+		w.round(hana, sue)
+		expect.Equal(t, sue.holds(concern), false)
+		w.wait(time.Hour)
+		w.round(hana, sue)
+		expect.Equal(t, sue.holds(concern), true)
+	})
 }
 
 func TestPhotosComeFromTheirOwnerOrADayLater(t *testing.T) {
-	w, sue, tom, hana := newScheme(t)
-	const photos = 40 // more than fit in one file
-	var room core.ID
-	for n := range photos {
-		if n%5 == 0 {
-			room = hana.listRoom()
+	fullAndPartial(t, func(t *testing.T, roles core.Roles) {
+		w, sue, tom, hana := newSchemeWith(t, roles)
+		const photos = 40 // more than fit in one file
+		var room core.ID
+		for n := range photos {
+			if n%5 == 0 {
+				room = hana.listRoom()
+			}
+			jpeg := append([]byte("\xff\xd8\xff"), bytes.Repeat([]byte{byte(n)}, 250<<10)...)
+			hana.do(rooms.AddPhoto{Room: room, Photo: must(hana.PutPhoto(t.Context(), jpeg)), Width: 800, Height: 600, Size: len(jpeg)})
 		}
-		jpeg := append([]byte("\xff\xd8\xff"), bytes.Repeat([]byte{byte(n)}, 250<<10)...)
-		hana.do(rooms.AddPhoto{Room: room, Photo: must(hana.PutPhoto(t.Context(), jpeg)), Width: 800, Height: 600, Size: len(jpeg)})
-	}
-	w.converge(hana, sue) // Tom is on leave
-	expect.Len(t, must(sue.MissingBlobs(t.Context(), 100)), 0)
-	expect.Equal(t, hana.status().Photos, 0, "photos without a receipt")
-	for _, file := range w.writes {
-		expect.AtMost(t, file.size, 8<<20)
-	}
-	w.writes = nil
-	hana.listRoom()
-	hana.sync()
-	expect.Len(t, w.writes, 1, "a change does not send the photos again")
+		w.converge(hana, sue) // Tom is on leave
+		expect.Len(t, must(sue.MissingBlobs(t.Context(), 100)), 0)
+		expect.Equal(t, hana.status().Photos, 0, "photos without a receipt")
+		for _, file := range w.writes {
+			expect.AtMost(t, file.size, 8<<20)
+		}
+		w.writes = nil
+		hana.listRoom()
+		hana.sync()
+		expect.Len(t, w.writes, 1, "a change does not send the photos again")
 
-	clear(w.cloud)
-	w.converge(sue, tom)
-	expect.Len(t, must(tom.MissingBlobs(t.Context(), 100)), photos)
-	w.wait(day)
-	w.converge(sue, tom)
-	expect.Len(t, must(tom.MissingBlobs(t.Context(), 100)), 0)
+		clear(w.cloud)
+		w.converge(sue, tom)
+		expect.Len(t, must(tom.MissingBlobs(t.Context(), 100)), photos)
+		w.wait(day)
+		w.converge(sue, tom)
+		expect.Len(t, must(tom.MissingBlobs(t.Context(), 100)), 0)
+	})
 }

@@ -3,6 +3,7 @@
 package folder_test
 
 import (
+	"cmp"
 	"flag"
 	"fmt"
 	"math/rand/v2"
@@ -29,17 +30,18 @@ var (
 
 // TestInvariants plays each history twice, because concerns must change no write times. DESIGN.md lists the rest.
 func TestInvariants(t *testing.T) {
-	count := *histories
-	if count == 0 {
-		count = expect.Rounds[uint64](10)
-	}
-	for seed := *firstHistory; seed < *firstHistory+count; seed++ {
-		t.Run(fmt.Sprint(seed), func(t *testing.T) {
-			plain := play(t, seed, func(*laptop) bool { return false })
-			concerned := play(t, seed, func(c *laptop) bool { return plain.removed == nil || c.name != plain.removed.name })
-			expect.Equal(t, concerned.writeTimes(), plain.writeTimes(), "write times with and without concerns")
-			concerned.recover()
-		})
+	eachHistory(t, 10, func(t *testing.T, seed uint64) {
+		plain := play(t, seed, func(*laptop) bool { return false })
+		concerned := play(t, seed, func(c *laptop) bool { return plain.removed == nil || c.name != plain.removed.name })
+		expect.Equal(t, concerned.writeTimes(), plain.writeTimes(), "write times with and without concerns")
+		concerned.recover()
+	})
+}
+
+func eachHistory(t *testing.T, usually uint64, test func(t *testing.T, seed uint64)) {
+	for seed := range cmp.Or(*histories, expect.Rounds(usually)) {
+		seed += *firstHistory
+		t.Run(fmt.Sprint(seed), func(t *testing.T) { test(t, seed) })
 	}
 }
 
@@ -73,6 +75,7 @@ func play(t *testing.T, seed uint64, concerns func(*laptop) bool) *history {
 	for _, name := range []string{"Tom", "Lea", "Max"} {
 		sue.admit(name, core.RoleLead).use()
 	}
+	sue.admit("Hana", core.RoleHost).use()
 	for range h.rand.IntN(4) {
 		w.round(w.all...)
 	}
@@ -96,6 +99,8 @@ func (h *history) work(c *laptop) {
 	sue := h.all[0]
 	switch n := h.rand.IntN(40); {
 	case c.isLocked():
+	case n < 14 && c.isPartial():
+		c.listRoom()
 	case n < 14:
 		guest := c.addGuest()
 		h.guests = append(h.guests, guest)
@@ -108,10 +113,10 @@ func (h *history) work(c *laptop) {
 		}
 	case n < 23 && len(h.guests) > 0:
 		_, _ = c.Do(h.Context(), amend.EraseSubject{Subject: h.guests[h.rand.IntN(len(h.guests))].Began[0]}) // if it is here
-	case n < 25 && h.removed == nil && c != sue && must(sue.Admission(h.Context(), c.id())) == sqlite.AdmissionMember:
+	case n < 25 && h.removed == nil && c != sue && must(sue.Admission(h.Context(), c.id())).IsMember():
 		sue.do(members.RevokeDevice{Device: c.Device()})
 		h.removed = c
-	case n == 25 && len(h.all) < 5:
+	case n == 25 && len(h.all) < 6:
 		must(sue.admit("Nia", core.RoleLead).shared.Use(h.Context(), h.path, true))
 	case n == 26 && h.rand.IntN(3) == 0:
 		h.wait(40 * day)

@@ -88,7 +88,7 @@ func TestHearingFromAnotherAbsenteeDoesNotEndTheWarning(t *testing.T) {
 		"by hand":   (*laptop).carry,
 	} {
 		t.Run(name, func(t *testing.T) {
-			w, sue, tom, hana := newScheme(t)
+			w, sue, tom, hana := newSchemeWith(t, leadAndHost)
 			una := sue.admit("Una", core.RoleLead).use()
 			w.rest(w.all...)
 			w.wait(40 * day)
@@ -99,7 +99,6 @@ func TestHearingFromAnotherAbsenteeDoesNotEndTheWarning(t *testing.T) {
 			w.converge(tom, hana)
 			expect.Contains(t, tom.standing().Warning(), computer.BehindWarning)
 			expect.Contains(t, tom.task("behind"), "ask Sue and Una to open Settle")
-			expect.Lacks(t, hana.task("behind"), "stopped")
 			clear(w.cloud)
 			w.converge(tom, hana)
 			expect.Equal(t, tom.standing().IsBehind(), true, "after the files have gone")

@@ -101,7 +101,7 @@ func TestBadFilesAreSkippedAndDeletedAfter30Days(t *testing.T) {
 	sue.disk.Put(foreign, []byte("copy"))
 	sue.disk.Files[huge] = folder.File{Size: folder.MaxFile + 1}
 	sue.disk.Put(junk, []byte("junk"))
-	sue.disk.Put(newer, must(folder.Encrypt([]byte("settle/bundle/3\n"), []identity.Recipient{key.Recipient()})))
+	sue.disk.Put(newer, must(folder.Encrypt([]byte("settle/bundle/4\n"), []identity.Recipient{key.Recipient()})))
 	sue.disk.Before = func(operation, name string) error {
 		if name == foreign || name == newer && operation == "remove" || (name == huge || name == conflict) && operation == "read" {
 			t.Error("Settle tried to", operation, name)

@@ -16,15 +16,20 @@ const settingAhead = "sharing.ahead"
 // headsAhead has, for each computer, the heads in its last file that were beyond those here. Ids are in hex.
 type headsAhead map[string]map[string]uint64
 
-// NoteAhead records which of the heads in a member's file this computer has not reached.
+// NoteAhead records which of the heads in a member's file this computer has not reached. An answer also has
+// the heads of the logs that it has just made a partial computer drop.
 func (s *Store) NoteAhead(ctx context.Context, from oplog.DeviceID, heads []oplog.Held) error {
 	here, err := s.Vector(ctx)
 	if err != nil {
 		return err
 	}
+	self, err := s.Admission(ctx, oplog.DeviceID(s.Device()))
+	if err != nil {
+		return err
+	}
 	lacked := map[string]uint64{}
 	for _, h := range heads {
-		if h.Seq > here[h.Device] {
+		if isDropped := self == AdmissionPartial && here[h.Device] == 0; h.Seq > here[h.Device] && !isDropped {
 			lacked[core.DeviceID(h.Device).String()] = min(h.Seq, maxSeq)
 		}
 	}

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"time"
 
+	"settle.example/settle/marketplace/computer"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/sync/oplog"
 )
@@ -104,9 +105,20 @@ func newsIn(answers []answer) map[oplog.DeviceID][]uint64 {
 
 // envelopes gives each answer a label of its own, because the file's would show everyone's logs.
 func (p *pass) envelopes(answers []answer, of label) (map[oplog.DeviceID][]byte, error) {
+	if len(answers) == 0 {
+		return nil, nil
+	}
+	delivery, err := p.store.Delivery(p.ctx)
+	if err != nil {
+		return nil, err
+	}
+	isBehind := slices.ContainsFunc(delivery.Others, func(c computer.Computer) bool { return c.Ahead && !c.IsPartial })
 	all := map[oplog.DeviceID][]byte{}
 	for _, a := range answers {
-		l := label{Purpose: forChanges, Part: asEnvelope, Serial: of.Serial, ReplyTo: of.ReplyTo, Carries: a.Ranges, Wants: a.Excerpt.Wants}
+		l := label{
+			Purpose: forChanges, Part: asEnvelope, Serial: of.Serial, ReplyTo: of.ReplyTo,
+			Behind: isBehind, Carries: a.Ranges, Wants: a.Excerpt.Wants,
+		}
 		plain, err := sign(a.plain, l, p.here.key)
 		if err != nil {
 			return nil, err

@@ -68,6 +68,7 @@ type label struct {
 	For     oplog.DeviceID `json:"for,omitzero"`
 	Epoch   oplog.Hash     `json:"epoch"` // see standing.epoch
 	Part    part           `json:"part,omitzero"`
+	Behind  bool           `json:"behind,omitzero"` // an envelope's writer knows that a full computer has more, so it is not news
 	Carries []oplog.Range  `json:"carries,omitempty"`
 	Needs   []oplog.Place  `json:"needs,omitempty"` // what a reader must hold already, so that no entry overtakes a removal
 	Wants   []oplog.Place  `json:"wants,omitempty"` // entries whose private part the writer lacks

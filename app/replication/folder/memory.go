@@ -56,9 +56,10 @@ type memory struct {
 	Version  int // the latest format that could be read when the files were opened
 	Files    map[string]*file
 	Serial   uint64
-	NewsAt   time.Time                 `json:",omitzero"` // since when something has been waiting for our receipt
-	Lacked   map[uint64]time.Time      // since when a reader has lacked each photo
-	Refusals map[oplog.DeviceID]uint64 // the serial of each notice of this computer's removal, by its writer
+	NewsAt   time.Time                    `json:",omitzero"` // since when something has been waiting for our receipt
+	Lacked   map[uint64]time.Time         // since when a reader has lacked each photo
+	Refusals map[oplog.DeviceID]uint64    // the serial of each notice of this computer's removal, by its writer
+	HeldBack map[oplog.DeviceID]time.Time // see pass.noteWaiting
 
 	Told     map[oplog.DeviceID][]uint64 `json:",omitempty"` // the news in each envelope of this computer's last file
 	Answered oplog.Hash                  `json:",omitzero"`  // see pass.question
@@ -71,6 +72,7 @@ type memory struct {
 func (m *memory) clone() *memory {
 	copied := *m
 	copied.Files, copied.Lacked, copied.Refusals = maps.Clone(m.Files), maps.Clone(m.Lacked), maps.Clone(m.Refusals)
+	copied.HeldBack = maps.Clone(m.HeldBack)
 	for name, f := range m.Files {
 		copied.Files[name] = new(*f)
 	}
@@ -100,6 +102,9 @@ func (s *savedMemory) load(dataDir, path string) *memory {
 	}
 	if m.Refusals == nil {
 		m.Refusals = map[oplog.DeviceID]uint64{}
+	}
+	if m.HeldBack == nil {
+		m.HeldBack = map[oplog.DeviceID]time.Time{}
 	}
 	return m
 }

@@ -1,6 +1,7 @@
 package folder
 
 import (
+	"maps"
 	"slices"
 	"time"
 
@@ -40,6 +41,8 @@ type plan struct {
 
 func planFor(s *standing, readers []reader) plan {
 	p := plan{withheld: slices.ContainsFunc(readers, func(r reader) bool { return r.disowns(s) })}
+	// A partial computer only hurries to pass on whole logs that it is about to drop. Her other computer's may end in a duty.
+	relays := !s.isPartial(s.From) || slices.ContainsFunc(s.Held, func(h oplog.Held) bool { return s.isFull(h.Device) })
 	for _, log := range s.Held {
 		first := log.Seq + 1
 		switch {
@@ -54,14 +57,27 @@ func planFor(s *standing, readers []reader) plan {
 		if first <= log.Seq {
 			p.ranges = append(p.ranges, oplog.Range{Device: log.Device, From: first, To: log.Seq})
 		}
-		if news := s.news(log.Device); first <= news {
+		if news := s.news(log.Device); first <= news && (log.Device == s.From || relays) {
 			p.urgent = append(p.urgent, oplog.Range{Device: log.Device, From: first, To: news})
 		}
 		if assumed := min(s.removal(log.Device), first-1); assumed > 0 {
 			p.needs = append(p.needs, oplog.Place{Device: log.Device, Seq: assumed})
 		}
 	}
+	if s.isPartial(s.From) {
+		p.needs = append(p.needs, s.looseRemovals()...)
+	}
 	return p
+}
+
+// looseRemovals returns the removals that a partial computer knows of, but cannot pass on.
+func (s *standing) looseRemovals() (all []oplog.Place) {
+	for _, log := range slices.SortedFunc(maps.Keys(s.marks.Removals), core.CompareDevices) {
+		if at := (oplog.Place{Device: oplog.DeviceID(log), Seq: s.marks.Removals[log]}); at.Seq > s.Head(at.Device).Seq {
+			all = append(all, at)
+		}
+	}
+	return all
 }
 
 // offersUnasked chooses what to write for nobody in particular. The managers' logs let any member check a newcomer's

@@ -1,6 +1,7 @@
 package folder
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"io/fs"
@@ -21,6 +22,8 @@ const (
 	maxRounds = 8
 	// maxWaiting is how long a pass may spend on files that hang, before it gets on with writing.
 	maxWaiting = 3 * patience
+	// removalTakes is how long a removal that has reached a partial computer may take to reach a full one.
+	removalTakes = 24 * time.Hour
 )
 
 func (f *Folder) list(ctx context.Context, dir string) (map[string]stamp, error) {
@@ -88,7 +91,7 @@ func (p *pass) noteReceipts() (heard bool, _ error) {
 			}
 			continue
 		}
-		if f.Noted {
+		if f.Noted || f.Label.Behind {
 			continue
 		}
 		if err := p.transfer.Receipt(p.ctx, f.Header, f.Label.Part == asList); err != nil {
@@ -100,7 +103,11 @@ func (p *pass) noteReceipts() (heard bool, _ error) {
 }
 
 func (p *pass) holdsAllOf(f *file) bool {
-	return !slices.ContainsFunc(f.Header.Held, func(h oplog.Held) bool { return h.Seq > p.here.Head(h.Device).Seq })
+	return !slices.ContainsFunc(f.Header.Held, func(h oplog.Held) bool {
+		here := p.here.Head(h.Device).Seq
+		isDropped := here == 0 && f.Label.Part == asEnvelope
+		return h.Seq > here && !isDropped
+	})
 }
 
 // isCaughtUp reports whether this computer holds all that some reader did.
@@ -146,8 +153,11 @@ func (p *pass) readEach(files []*file) (readable []*file, _ error) {
 }
 
 func (p *pass) worthRetrying(f *file) bool {
-	if f.Verdict != signed || f.TriedAt == p.here.progress || p.here.isRemoved(f.Header.From) {
+	if f.Verdict != signed || p.here.isRemoved(f.Header.From) {
 		return false
+	}
+	if f.TriedAt == p.here.progress {
+		return !f.Imported && p.hasWaitedEnough(f)
 	}
 	if p.here.isPartial(p.here.From) && f.Label.Part != asEnvelope { // she may have dropped what it carries
 		return !f.Imported
@@ -227,7 +237,10 @@ func (p *pass) believe(f *file, plain []byte) error {
 	if err := p.noteRemoval(f); err != nil {
 		return err
 	}
-	if !p.mayImport(f) {
+	if f.Label.Part == asList {
+		p.noteWaiting(f)
+	}
+	if !p.mayImport(f) && !p.hasWaitedEnough(f) {
 		return nil
 	}
 	f.Imported = true
@@ -241,6 +254,23 @@ func (p *pass) believe(f *file, plain []byte) error {
 // a booking on to a computer that has been removed.
 func (p *pass) mayImport(f *file) bool {
 	return !p.here.locked && holdsAll(&p.here.Header, f.Label.Needs)
+}
+
+// noteWaiting keeps the time from which a partial computer's files have been held back.
+func (p *pass) noteWaiting(f *file) {
+	writer := f.Header.From
+	switch {
+	case !p.mayImport(f):
+		p.HeldBack[writer] = cmp.Or(p.HeldBack[writer], p.at)
+	case p.current()[f.slot()] == f:
+		delete(p.HeldBack, writer)
+	}
+}
+
+// hasWaitedEnough lets a partial computer's file through in the end. She cannot send the removal, and it may never come.
+func (p *pass) hasWaitedEnough(f *file) bool {
+	since, waits := p.HeldBack[f.Header.From]
+	return waits && f.Label.Part == asList && !p.here.locked && p.here.isMember(f.Header.From) && elapsed(since, p.at, removalTakes)
 }
 
 // admit checks an unknown writer's proof of membership. Its invitation may be in the same file, so members' entries are

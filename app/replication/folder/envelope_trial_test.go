@@ -45,14 +45,16 @@ func TestInvariantsWithHosts(t *testing.T) {
 
 type hosts struct {
 	*history
-	sue, lea, pia, olga *laptop   // Lea may lose her role or computer, Pia may become a lead, and Olga has whole logs
-	plain               []*laptop // those who have only ever been hosts
+	sue, tom       *laptop
+	lea, pia, olga *laptop   // Lea may lose her role or computer, Pia may become a lead, and Olga has whole logs
+	plain          []*laptop // those who have only ever been hosts
 
 	rooms    map[*laptop]core.ID
 	guestOf  map[core.ID][]core.ID // by booking
 	moves    []bookings.MoveBooking
 	onlyOlga core.Ref
 	ended    bool // Lea's time as a lead
+	endedAt  time.Time
 	last     map[*laptop]lastWrite
 }
 
@@ -71,7 +73,7 @@ func newHosts(t *testing.T, seed uint64) *hosts {
 		history: &history{world: w, rand: rand.New(rand.NewPCG(seed, 1))}, sue: sue,
 		rooms: map[*laptop]core.ID{}, guestOf: map[core.ID][]core.ID{}, last: map[*laptop]lastWrite{},
 	}
-	sue.admit("Tom", core.RoleLead).use()
+	h.tom = sue.admit("Tom", core.RoleLead).use()
 	h.lea = sue.admit("Lea", leadAndHost).use()
 	for _, name := range []string{"Hana", "Nora", "Pia"} {
 		h.plain = append(h.plain, sue.admit(name, core.RoleHost).use())
@@ -93,9 +95,12 @@ func newHosts(t *testing.T, seed uint64) *hosts {
 
 func (h *hosts) step(c *laptop) {
 	h.work(c)
-	if h.rand.IntN(3) == 0 {
+	switch {
+	case c == h.tom && h.ended && h.now().Sub(h.endedAt) < 3*time.Hour:
+		h.deliverFromHosts(c)
+	case h.rand.IntN(3) == 0:
 		h.deliverBadly(c)
-	} else {
+	default:
 		c.download()
 	}
 	h.wait([]time.Duration{30, 30, 30, 30, 30, 120, 120, 960}[h.rand.IntN(8)] * time.Second)
@@ -106,6 +111,16 @@ func (h *hosts) step(c *laptop) {
 	c.disk.Before = nil
 	if h.olga.vector()[oplog.DeviceID(h.onlyOlga.Device)] == 0 {
 		expect.Equal(h, slices.ContainsFunc(h.all, func(c *laptop) bool { return c.holds(h.onlyOlga) }), true, "Olga dropped the only copy")
+	}
+}
+
+// deliverFromHosts keeps a lead from hearing of a removal directly.
+func (h *hosts) deliverFromHosts(c *laptop) {
+	for _, file := range h.writes {
+		isHosts := slices.ContainsFunc(h.plain, func(host *laptop) bool { return host.name == file.by })
+		if isHosts && c.disk.Files[file.name].Content == nil {
+			c.disk.Put(file.name, h.cloud[file.name])
+		}
 	}
 }
 
@@ -131,7 +146,7 @@ func (h *hosts) work(c *laptop) {
 	case c.isLocked():
 	case n < 2 && !h.ended:
 		h.sue.do(endings[slices.Sorted(maps.Keys(endings))[n]](h.lea))
-		h.ended = true
+		h.ended, h.endedAt = true, h.now()
 	case n == 2 && slices.Contains(h.plain, h.pia):
 		h.sue.do(h.pia.becomes(leadAndHost))
 		h.plain = h.plain[:2]
@@ -209,9 +224,11 @@ func (h *hosts) checkFile(by *laptop, content []byte) {
 	}
 	_, runs := h.unpack(h.lea, content)
 	for _, run := range runs {
-		expect.Equal(h, slices.ContainsFunc(h.secret, func(ref core.Ref) bool {
+		if slices.ContainsFunc(h.secret, func(ref core.Ref) bool {
 			return oplog.DeviceID(ref.Device) == run.Device && run.First <= ref.Seq && ref.Seq <= run.Last()
-		}), false, by.name, "let a booking overtake the end of Lea's role")
+		}) {
+			h.Errorf("%s let a booking overtake the end of Lea's role", by.name)
+		}
 	}
 }
 
@@ -264,7 +281,7 @@ func (h *hosts) checkOnlyHers(c *laptop, text []byte, where string) {
 		}
 		for _, secret := range secrets {
 			if other != c && (bytes.Contains(text, secret) || bytes.Contains(text, hex.AppendEncode(nil, secret))) {
-				h.Fatalf("%s tells %s of %s or her room", where, c.name, other.name)
+				h.Errorf("%s tells %s of %s or her room", where, c.name, other.name)
 			}
 		}
 	}

@@ -61,6 +61,7 @@ open_settle sue
 joins tom 'Tom Lead' RTP lead
 joins hana 'Hana Host' RA2 host
 await 'Sue has admitted both' shows sue members '[.[].devices[]] | length == 3'
+await 'Hana has her answer' shows hana members 'any(.name == "Sue Parker")'
 
 echo 'A room is listed and booked'
 checked=$(day -30)

@@ -111,6 +111,25 @@ func BenchmarkFolder(b *testing.B) {
 	}
 }
 
+// BenchmarkEnvelopes measures a full computer's work to share one change, and the size of its file, as hosts are added.
+func BenchmarkEnvelopes(b *testing.B) {
+	for _, hosts := range []int{5, 45} {
+		b.Run(fmt.Sprint(hosts), func(b *testing.B) {
+			w := newLeads(b, 2)
+			sue := w.all[0]
+			for n := range hosts {
+				sue.admit(fmt.Sprint("Host ", n), core.RoleHost).use().listRoom()
+			}
+			w.rest(w.all...)
+			for b.Loop() {
+				sue.addGuest()
+				sue.pass()
+			}
+			b.ReportMetric(float64(w.writes[len(w.writes)-1].size)/1e3, "KB/file")
+		})
+	}
+}
+
 // newLeads returns computers that use the folder and are up to date.
 func newLeads(b *testing.B, computers int) *world {
 	w, sue := newWorld(b)

@@ -18,7 +18,7 @@ type Restoring struct {
 	Passphrase string // of the recovery file
 	Progress   Progress
 	Options    Options
-	// AsRegistrar also uses the recovery file to make the backup's owner a registrar.
+	// AsRegistrar also uses the recovery file to make the backup's owner a registrar. A partial backup is then refused.
 	AsRegistrar bool
 
 	root *identity.Recovery // the keys in the recovery file, if there is one
@@ -35,6 +35,10 @@ type Restored struct {
 	// Kept is the new path of the previous database, or empty if there was none.
 	Kept string
 }
+
+var errPartialBackup = core.Errorf(core.Refused, "You cannot become a registrar with this backup, because it only holds one "+
+	"member’s own records. Nothing has been restored. Use a backup from a lead’s, coordinator’s or always-on computer. "+
+	"Or restore this backup without becoming a registrar.")
 
 const restoringName = "settle.db.restoring"
 

@@ -59,9 +59,9 @@ func firstKeyOf(sys *core.System, id core.DeviceID) core.DeviceID {
 // leftToDo continues the message after a restore. It is empty on the computer that made the backup.
 func (s *Store) leftToDo(ctx context.Context, usedRecovery bool) (said string) {
 	var rows today.Rows
-	var registrar bool
+	var registrar, isPartial bool
 	_ = s.ask(ctx, func(a *asking) error { // the restore has worked, and Home would report this error
-		registrar = a.me.Roles.Has(core.RoleRegistrar)
+		registrar, isPartial = a.me.Roles.Has(core.RoleRegistrar), a.partial
 		return a.readUncopied(ctx, &rows)
 	})
 	if rows.Uncopied.NotResumed {
@@ -74,8 +74,10 @@ func (s *Store) leftToDo(ctx context.Context, usedRecovery bool) (said string) {
 		said += " Home (or settlectl today) shows you how."
 	}
 	if usedRecovery && !registrar {
-		said += " Give the recovery file back to your Settle registrar (who manages access). " +
-			"If no registrar is left, use it to become one (settlectl recover)."
+		said += " Give the recovery file back to your Settle registrar (who manages access)."
+		if !isPartial {
+			said += " If no registrar is left, use it to become one (settlectl recover)."
+		}
 	}
 	return said
 }

@@ -4,6 +4,7 @@ import (
 	"context"
 	"path/filepath"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -119,4 +120,26 @@ func TestTheRecoveryFileDoesNotWorkOnAPartialComputer(t *testing.T) {
 		expect.Equal(t, core.CodeOf(err), core.Refused)
 		expect.Contains(t, core.Sentence(err), "only holds your own records")
 	}
+}
+
+func TestAPartialBackupMakesNobodyARegistrar(t *testing.T) {
+	founder, c := storetest.Found(t)
+	host := storetest.Invite(t, founder, c, t.TempDir(), "Hana Host", "RA2", core.RoleHost)
+	storetest.Visit(t, host, founder)
+	file, dir := filepath.Join(t.TempDir(), "backup"), t.TempDir()
+	expect.NoError(t, host.Backup(t.Context(), file, nil))
+
+	r := sqlite.Restoring{Recovery: filepath.Join(founder.Dir(), sqlite.RecoveryName), AsRegistrar: true, Options: sqlite.Options{Now: c.Now}}
+	_, _, err := sqlite.Restore(t.Context(), file, dir, r)
+	expect.Equal(t, core.CodeOf(err), core.Refused)
+	expect.Contains(t, core.Sentence(err), "You cannot become a registrar with this backup")
+	expect.Equal(t, sqlite.Exists(dir), false)
+
+	r.AsRegistrar = false
+	restored, done, err := sqlite.Restore(t.Context(), file, dir, r)
+	expect.NoError(t, err)
+	t.Cleanup(storetest.Closing(t, restored))
+	expect.Equal(t, done.MayWrite, true)
+	expect.Contains(t, done.Sentence, "Give the recovery file back")
+	expect.Equal(t, strings.Contains(done.Sentence, "settlectl recover"), false)
 }

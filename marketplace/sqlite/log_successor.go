@@ -34,6 +34,9 @@ func takeIdentity(ctx context.Context, path, dir string, r Restoring) (why strin
 	if !m.rehearsal && r.Options.RefuseReal != nil {
 		return "", r.Options.RefuseReal
 	}
+	if m.partial && r.AsRegistrar {
+		return "", errPartialBackup
+	}
 	if m.rules != rules { // the following writes depend on the projections
 		if err := s.Rebuild(ctx); err != nil {
 			return "", badBackup(err)

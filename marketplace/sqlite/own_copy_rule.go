@@ -93,7 +93,8 @@ func (c *chooser) allowsLetter(letter *core.Entry) bool {
 func isPublic(fact core.Fact) bool {
 	switch fact.(type) {
 	case *core.WordsSet, *core.JourneySet, *core.StepsChosen, *core.DirectorySet, *core.GuardianNamed, *core.PaymentDefaultSet,
-		*core.SiteRecorded, *core.OutcodeSet, *core.ChecksSet, *core.AssessmentGiven, *core.PledgeMade, *core.PledgeMoved, *core.MailDomainsSet:
+		*core.SiteRecorded, *core.OutcodeSet, *core.ChecksSet, *core.AssessmentGiven, *core.FiguresGiven, *core.PledgeMade, *core.PledgeMoved,
+		*core.MailDomainsSet:
 		return true
 	}
 	return false

@@ -35,6 +35,8 @@ type chooser struct {
 	announced map[core.Ref]core.ID  // letters that are messages, with their bookings
 	early     map[core.Ref]bool     // hand-overs to her that must wait
 	herRings  map[[16]byte]bool     // see isSealedToHer
+
+	rivals map[core.DeviceID]core.ID // computers that were removed from their first entry, with whose invitation they used
 }
 
 // bodiedEntry is an entry with its bytes.
@@ -55,6 +57,7 @@ func (a *asking) chooseFor(ctx context.Context, person core.ID, device core.Devi
 		held: map[core.ID]bool{}, threads: map[core.ID]bool{}, reports: map[core.ID]core.Date{}, stays: map[core.ID]bool{},
 		announced: map[core.Ref]core.ID{}, early: map[core.Ref]bool{},
 	}
+	c.findRivals()
 	c.readOwnLogs()
 	c.readRecords()
 	c.follow(forEveryone)
@@ -63,6 +66,21 @@ func (a *asking) chooseFor(ctx context.Context, person core.ID, device core.Devi
 	}
 	c.decide()
 	return c, c.err
+}
+
+func (c *chooser) findRivals() {
+	c.rivals = map[core.DeviceID]core.ID{}
+	for _, r := range c.sys.Removals() {
+		if !c.owners.of[r.Device].IsZero() {
+			continue
+		}
+		ref, err := c.invitedBy(c.ctx, r.Device)
+		c.err = cmp.Or(c.err, err)
+		if i, ok := c.sys.InvitationByRef(ref); ok {
+			c.rivals[r.Device] = i.Person
+			c.follow(keyOfDevice(r.Device))
+		}
+	}
 }
 
 func (c *chooser) readOwnLogs() {

@@ -22,7 +22,7 @@ func (c *chooser) allows(stored *bodiedEntry) bool {
 	case c.isHers(e.Ref.Device):
 		return true
 	case stored.aggregate == core.AggregateSystem:
-		return c.allowsOfSystem(systemTopicOf(e))
+		return c.allowsOfSystem(systemTopicOf(e)) || c.removesRival(e)
 	case c.mine[e.Subject]:
 		return !c.early[e.Ref]
 	case c.supported[e.Subject]:
@@ -49,6 +49,18 @@ func (c *chooser) everHeld(person core.ID, roles core.Roles) bool {
 func (c *chooser) allowsOfSystem(topic systemTopic) bool {
 	needsRing := c.mine[topic.ringOf] || c.everHeld(topic.ringOf, core.FullRoles)
 	return topic.everyone || needsRing || c.members[topic.member] || c.members[c.owners.of[topic.device]] || c.held[topic.follows]
+}
+
+// removesRival reports whether an entry settles who used a member's invitation. She may hold both uses, and without the
+// removal neither would count.
+func (c *chooser) removesRival(e *core.Entry) bool {
+	switch f := e.Fact.(type) {
+	case *core.MemberRevoked:
+		return c.members[c.rivals[f.Device]]
+	case *core.MemberRevokedV2:
+		return c.members[c.rivals[f.Device]]
+	}
+	return false
 }
 
 // isOthers reports whether an entry in a listing is about its calendar, or about someone else's booking or pairing.

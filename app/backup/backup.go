@@ -109,9 +109,9 @@ func MakeIfDue(ctx context.Context, s *sqlite.Store, on computer.BackupOccasion,
 	if err != nil || plan.Folder == "" {
 		return ""
 	}
-	held, err := s.Vector(ctx)
+	held, _, err := s.Holdings(ctx)
 	isDue := func(p computer.BackupPlan) bool {
-		return p.MayBeDue(on, now, held.Entries()) || p.IsUpgradeDue(isRecoveryKept(ctx, s, p))
+		return p.MayBeDue(on, now, held) || p.IsUpgradeDue(isRecoveryKept(ctx, s, p))
 	}
 	if err != nil || !isDue(plan) {
 		return ""
@@ -129,7 +129,7 @@ func MakeIfDue(ctx context.Context, s *sqlite.Store, on computer.BackupOccasion,
 		case err != nil:
 			p.Problem = core.Sentence(err)
 		}
-		p.Checked, p.Entries, problem = now, held.Entries(), p.Problem
+		p.Checked, p.Entries, problem = now, held, p.Problem
 		return nil
 	})
 	return problem

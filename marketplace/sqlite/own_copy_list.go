@@ -13,6 +13,18 @@ import (
 // looseEntries selects the entries e that are held without their logs d: those beyond its head.
 const looseEntries = " FROM device d CROSS JOIN entry e ON e.id > (d.id << 40 | d.seq) AND e.id < (d.id + 1) << 40"
 
+// Holdings counts the entries that are here, and the computers that wrote them. Unlike [Store.Vector], it includes a partial
+// computer's loose entries.
+func (s *Store) Holdings(ctx context.Context) (entries uint64, writers int, _ error) {
+	err := s.readers.look(ctx, func(q querier) error {
+		_, err := one(ctx, q, `SELECT ifnull(sum(held), 0), count(*) FILTER (WHERE held > 0) FROM (SELECT d.seq +
+			(SELECT count(*) FROM entry e WHERE e.id > (d.id << 40 | d.seq) AND e.id < (d.id + 1) << 40) AS held FROM device d)`,
+			nil, &entries, &writers)
+		return err
+	})
+	return entries, writers, err
+}
+
 // FillList adds to a list the entries that this computer holds singly, the private parts that it lacks in whole logs, and
 // its lost keys.
 func (s *Store) FillList(ctx context.Context, held *excerpt.List) error {

@@ -96,7 +96,7 @@ const networkBesideFolder = 5 * time.Second
 
 // catchUpWithFolder makes one pass. If there is a computer to call, it does so before and afterwards, to bridge the two.
 func catchUpWithFolder(e *cli.Env, s *sqlite.Store, o replication.Options, timeout time.Duration) error {
-	before, err := s.Vector(e.Ctx)
+	before, _, err := s.Holdings(e.Ctx)
 	if err != nil {
 		return err
 	}
@@ -122,11 +122,11 @@ func catchUpWithFolder(e *cli.Env, s *sqlite.Store, o replication.Options, timeo
 	if err != nil {
 		return err
 	}
-	return printPass(e, s, report, syncOut{InStep: inStep, Peers: linked.InStep}, before.Entries())
+	return printPass(e, s, report, syncOut{InStep: inStep, Peers: linked.InStep}, before)
 }
 
 func printPass(e *cli.Env, s *sqlite.Store, report folder.Report, out syncOut, before uint64) error {
-	after, err := s.Vector(e.Ctx)
+	after, _, err := s.Holdings(e.Ctx)
 	if err != nil {
 		return err
 	}
@@ -138,7 +138,7 @@ func printPass(e *cli.Env, s *sqlite.Store, report folder.Report, out syncOut, b
 	if err != nil {
 		return err
 	}
-	out.Entries, out.Waits, out.Photos = after.Entries(), status.Waits(), status.Photos
+	out.Entries, out.Waits, out.Photos = after, status.Waits(), status.Photos
 	out.New = out.Entries - min(before, out.Entries)
 	if err := e.Answer(struct {
 		syncOut

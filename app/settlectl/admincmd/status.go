@@ -25,7 +25,7 @@ func (c *StatusCmd) Run(e *cli.Env) error {
 	cli.CollectLessOften()
 	return e.WithStore(func(s *sqlite.Store, me command.Me) error {
 		e.SayIfOwnRecords(me)
-		vector, err := s.Vector(e.Ctx)
+		entries, writers, err := s.Holdings(e.Ctx)
 		if err != nil {
 			return err
 		}
@@ -104,8 +104,8 @@ func (c *StatusCmd) Run(e *cli.Env) error {
 
 			Backups backupsOut `json:"automatic_backups,omitzero"`
 		}{
-			me.System, me.Rehearsal, me.Person.String(), me.Name, me.Org, cli.OrEmpty(me.Roles.Names()), me.Device.String(), s.Dir(), size, len(vector),
-			vector.Entries(), counts[core.Waiting], counts[core.Unreadable], counts[core.Void], s.Recovery().Path != "",
+			me.System, me.Rehearsal, me.Person.String(), me.Name, me.Org, cli.OrEmpty(me.Roles.Names()), me.Device.String(), s.Dir(), size, writers,
+			entries, counts[core.Waiting], counts[core.Unreadable], counts[core.Void], s.Recovery().Path != "",
 			shared.Connected, shared.Listens, shared.Linked(), shared.InStep, shared.Waits(), sharedAt, string(shared.Trouble), shared.TroubleAt,
 			shared.Proxy, shared.Photos, shared.PhotosForNode, int64(shared.Clock.Ahead.Seconds()), emails,
 			standing.Route, standing.IsStale(standing.Now), standing.IsBehind(), standing.Unreceived, standing.FolderProblem,

@@ -57,7 +57,7 @@ func (c *SyncCmd) Run(e *cli.Env) error {
 
 // catchUp syncs with every reachable peer and prints the result.
 func catchUp(e *cli.Env, s *sqlite.Store, o replication.Options, timeout time.Duration) error {
-	before, err := s.Vector(e.Ctx)
+	before, _, err := s.Holdings(e.Ctx)
 	if err != nil {
 		return err
 	}
@@ -65,11 +65,11 @@ func catchUp(e *cli.Env, s *sqlite.Store, o replication.Options, timeout time.Du
 	if err != nil {
 		return err
 	}
-	after, err := s.Vector(e.Ctx)
+	after, _, err := s.Holdings(e.Ctx)
 	if err != nil {
 		return err
 	}
-	out := syncOut{done, status.InStep, after.Entries(), after.Entries() - min(before.Entries(), after.Entries()), status.Waits(), status.Photos}
+	out := syncOut{done, status.InStep, after, after - min(before, after), status.Waits(), status.Photos}
 	if err := e.Answer(out, func(p *cli.Paper) {
 		if !done {
 			p.Printf("This computer has %s in total (%d new).\n", plural.Count(int(out.Entries), "change", "changes"), out.New)

@@ -80,12 +80,16 @@ func (s *stage) ownContacts() {
 	}
 }
 
-// prepareRoles gives the roles' computers every change and photo, and takes them off the network.
+// prepareRoles gives the roles' computers their records and photos, and takes them off the network.
 func (s *stage) prepareRoles() error {
 	err := errors.Join(s.founder.store.SetSetting(s.ctx, offlineSetting, "yes"), s.copyToRoles())
 	for _, r := range demoRoles {
 		p := s.players[r.name]
-		err = errors.Join(err, s.syncStores(p), p.store.SetSetting(s.ctx, offlineSetting, "yes"))
+		share := s.visit
+		if r.role.Has(core.FullRoles) {
+			share = s.syncStores
+		}
+		err = errors.Join(err, share(p), p.store.SetSetting(s.ctx, offlineSetting, "yes"))
 		if !r.role.Has(core.RoleVolunteer | core.RoleGuardian) {
 			err = errors.Join(err, s.copyPhotos(p))
 		}
@@ -94,12 +98,14 @@ func (s *stage) prepareRoles() error {
 	return errors.Join(err, errEntries, s.founder.store.SetSetting(s.ctx, answeredSetting, entries))
 }
 
-// copyToRoles gives them the founder's entries all at once, because some are months behind.
+// copyToRoles gives the full computers the founder's entries all at once, because some are months behind.
 func (s *stage) copyToRoles() error {
 	var copying sync.WaitGroup
 	errs := make([]error, len(demoRoles))
 	for i, r := range demoRoles {
-		copying.Go(func() { errs[i] = s.copyEntries(s.founder, s.players[r.name]) })
+		if r.role.Has(core.FullRoles) {
+			copying.Go(func() { errs[i] = s.copyEntries(s.founder, s.players[r.name]) })
+		}
 	}
 	copying.Wait()
 	return errors.Join(errs...)

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"math"
 	"path/filepath"
 	"slices"
 	"time"
@@ -13,6 +14,7 @@ import (
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/sqlite"
+	"settle.example/settle/sync/excerpt"
 	"settle.example/settle/sync/oplog"
 )
 
@@ -184,7 +186,39 @@ func (s *stage) with(p *player, act func() error) error {
 
 // syncStores syncs a person with the founder, and brings back what their computer wrote in reply.
 func (s *stage) syncStores(p *player) error {
+	isPartial, err := p.store.IsPartial(s.ctx)
+	if err != nil {
+		return err
+	}
+	if isPartial {
+		return s.visit(p)
+	}
 	return errors.Join(s.copyEntries(p, s.founder), s.copyEntries(s.founder, p), s.copyEntries(p, s.founder))
+}
+
+// visit is syncStores for a host or volunteer. It leaves their computer with only their own records.
+func (s *stage) visit(p *player) error {
+	if err := s.copyEntries(p, s.founder); err != nil {
+		return err
+	}
+	heads, err := p.store.Heads(s.ctx)
+	if err != nil {
+		return err
+	}
+	held := &excerpt.List{Whole: heads}
+	if err := p.store.FillList(s.ctx, held); err != nil {
+		return err
+	}
+	answer, err := s.founder.store.AnswerFor(s.ctx, oplog.Place{Device: oplog.DeviceID(p.store.Device())}, held)
+	if err != nil {
+		return err
+	}
+	runs, err := s.founder.store.ReadRuns(s.ctx, answer.Ranges, math.MaxInt)
+	if err != nil {
+		return err
+	}
+	taken, err := p.store.TakeExcerpt(s.ctx, answer.Excerpt, runs...)
+	return errors.Join(append(taken.Faults, err, s.copyEntries(p, s.founder))...)
 }
 
 // copyEntries copies the entries that one store has and another lacks.

@@ -34,13 +34,13 @@ type shared struct {
 	Booking  core.ID
 	Room     string
 	Guest    string
-	Digest   string
+	Digest   string // of the full computers
 	Machines []*machine
 	Again    time.Duration // time to converge
 }
 
 // shareDemoBooking connects the computers of the demo's founder, host and lead. The lead books the host's room while the founder
-// is offline. Then all three converge.
+// is offline. Then all three catch up, the host with only his own records.
 func shareDemoBooking(e *cli.Env, first *sqlite.Store, me command.Me, dir string) (out shared, err error) {
 	a := &machine{name: me.Name, org: me.OrgName, folder: dir, store: first}
 	out.Machines = []*machine{a}
@@ -60,10 +60,10 @@ func shareDemoBooking(e *cli.Env, first *sqlite.Store, me command.Me, dir string
 		out.Machines = append(out.Machines, m)
 	}
 	host, lead := out.Machines[1], out.Machines[2]
-	if err := host.connect(e.Ctx); err != nil {
+	if err := lead.connect(e.Ctx); err != nil {
 		return out, err
 	}
-	if err := lead.connect(e.Ctx, host.at()); err != nil {
+	if err := host.connect(e.Ctx, lead.at()); err != nil {
 		return out, err
 	}
 	if err := bookInDemo(e, host, lead, &out); err != nil {
@@ -76,10 +76,13 @@ func shareDemoBooking(e *cli.Env, first *sqlite.Store, me command.Me, dir string
 		return out, err
 	}
 	began := time.Now()
-	if err := a.connect(e.Ctx, host.at(), lead.at()); err != nil {
+	if err := a.connect(e.Ctx, lead.at()); err != nil {
 		return out, err
 	}
-	out.Digest, err = allEqual(e, out.Machines...)
+	if err := waitForState(e, host, out.Booking, core.StateConfirmed); err != nil {
+		return out, err
+	}
+	out.Digest, err = allEqual(e, a, lead)
 	out.Again = time.Since(began)
 	return out, err
 }

@@ -113,7 +113,8 @@ func (came shared) print(p *cli.Paper, b *bookings.BookingDetail) {
 	p.Printf("  %s requested it for %s: %d nights from %s, costing %s.\n", lead, came.Guest, b.Dates.Nights(),
 		b.Dates.From.DayAndMonth(), b.Total)
 	p.Printf("  %s accepted and %s confirmed, while %s was working offline.\n", host, lead, offline)
-	p.Printf("  All 3 computers had the same data %d milliseconds after she reconnected.\n", came.Again.Milliseconds())
+	p.Printf("  All 3 computers were up to date %d milliseconds after she reconnected.\n", came.Again.Milliseconds())
+	p.Printf("  The host's computer only holds his own records.\n")
 }
 
 // printNextSteps only names programs that are here, as they must be typed.

@@ -1,6 +1,7 @@
 package admincmd
 
 import (
+	"context"
 	"errors"
 	"io/fs"
 	"os"
@@ -33,7 +34,7 @@ type InviteCmd struct {
 	Address []string         `placeholder:"HOST:PORT" sep:"none" help:"The network address they will connect to. Use HOST:PORT for this computer, or DEVICE@HOST:PORT for another. Default: the addresses of your always-on computers."`
 	Days    int              `default:"14" help:"The number of days until the invitation expires. Use 0 for no expiry date."`
 	QR      bool             `name:"qr" help:"Also show the invitation as a QR code."`
-	Records bool             `help:"Put the shared records in the file, so that they can join without a connection. Anyone who has the file can read the records that are not encrypted."`
+	Records bool             `help:"Put the records in the file, so that they can join without a connection. A host or volunteer only gets their own. Anyone who has the file can read the records that are not encrypted."`
 }
 
 // invitationOut is an invitation.
@@ -110,7 +111,7 @@ func (c *InviteCmd) Run(e *cli.Env) error {
 		}
 		if unwritten != nil {
 			out.File = ""
-			e.Say("The file %s could not be saved because %s. Give the person the invitation code instead.", cli.OneLine(c.Out), writeFailure(unwritten))
+			e.Say("%s Give the person the invitation code instead.", cli.OneLine(whyUnsaved(c.Out, unwritten)))
 		}
 		if err := e.Answer(out, func(p *cli.Paper) { c.show(p, &out, command.Until, byFolder) }); err != nil || unwritten == nil {
 			return err
@@ -184,15 +185,21 @@ func (c *InviteCmd) check() error {
 	return nil
 }
 
-// writeFailure is why a file could not be written, within a sentence.
-func writeFailure(err error) string {
-	switch {
-	case errors.Is(err, fs.ErrPermission):
-		return "you do not have permission to save there"
-	case errors.Is(err, fs.ErrExist):
-		return "that name is already in use"
+// whyUnsaved says why there is no invitation file. With records, the reason need not be the disk.
+func whyUnsaved(path string, err error) string {
+	if said, ok := errors.AsType[*core.Error](err); ok {
+		return said.Message
 	}
-	return "the disk is full or cannot be written to"
+	reason := "the disk is full or cannot be written to"
+	switch {
+	case errors.Is(err, context.Canceled):
+		reason = "the command was stopped"
+	case errors.Is(err, fs.ErrPermission):
+		reason = "you do not have permission to save there"
+	case errors.Is(err, fs.ErrExist):
+		reason = "that name is already in use"
+	}
+	return "The file " + path + " could not be saved because " + reason + "."
 }
 
 // addresses returns where the joiner can reach the system.

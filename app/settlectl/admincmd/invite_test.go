@@ -1,11 +1,19 @@
 package admincmd
 
 import (
+	"context"
+	"io"
+	"io/fs"
+	"path/filepath"
 	"testing"
 	"time"
 
 	qrcode "github.com/skip2/go-qrcode"
 
+	"settle.example/settle/app/replication/folder"
+	"settle.example/settle/app/savefile"
+	"settle.example/settle/internal/test/expect"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/sync/identity"
 	"settle.example/settle/sync/oplog"
 )
@@ -30,5 +38,17 @@ func TestACodeFitsAQRCodeOfModerateDensity(t *testing.T) {
 	}
 	if q.VersionNumber > 10 {
 		t.Errorf("%d letters make a QR code of version %d", len(code), q.VersionNumber)
+	}
+}
+
+func TestInviteSaysWhyTheFileWasNotSaved(t *testing.T) {
+	tooLarge := savefile.Write(t.Context(), filepath.Join(t.TempDir(), "hana.txt"), "The invitation", func(io.Writer) error { return folder.ErrTooLarge })
+	for err, want := range map[error]string{
+		tooLarge:         "The invitation could not be saved. " + core.Sentence(folder.ErrTooLarge),
+		context.Canceled: "The file hana.txt could not be saved because the command was stopped.",
+		fs.ErrPermission: "The file hana.txt could not be saved because you do not have permission to save there.",
+		io.ErrShortWrite: "The file hana.txt could not be saved because the disk is full or cannot be written to.",
+	} {
+		expect.Equal(t, whyUnsaved("hana.txt", err), want)
 	}
 }

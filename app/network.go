@@ -200,8 +200,16 @@ func (n network) Export(ctx context.Context, file string, what sharing.Bundle, p
 		}
 		o.Since = &theirs
 	}
+	isPartial, err := n.a.store.IsPartial(ctx)
+	if err != nil {
+		return "", err
+	}
 	c, err := replication.Export(ctx, n.a.store, file, o)
-	return exportSummary(c, file) + " " + computer.UntilFileReturns, err
+	said := exportSummary(c, file)
+	if isPartial {
+		said += " " + computer.WhoImportsOwnFile
+	}
+	return said + " " + computer.UntilFileReturns, err
 }
 
 // exportSummary summarises an exported bundle.

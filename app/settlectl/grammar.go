@@ -143,9 +143,9 @@ type grammar struct {
 		Import admincmd.BundleImportCmd `cmd:"" help:"Import new changes from a transfer file."`
 	} `cmd:"" group:"connect" help:"Share data in transfer files, by email, Teams or USB stick."`
 
-	Digest     admincmd.DigestCmd     `cmd:"" group:"keep" help:"Print a code (hash) for comparing data. Computers with the same data and version show the same code."`
+	Digest     admincmd.DigestCmd     `cmd:"" group:"keep" help:"Print a code (hash) for comparing data. Computers with the same data and version show the same code. A host or volunteer only has their own records, so their code is different."`
 	Verify     admincmd.VerifyCmd     `cmd:"" group:"keep" help:"Check the database, change history, signatures and records for damage."`
-	Backup     admincmd.BackupCmd     `cmd:"" group:"keep" help:"Back up all data to one file, or choose a folder for automatic backups. You do not need to close Settle first."`
+	Backup     admincmd.BackupCmd     `cmd:"" group:"keep" help:"Back up this computer's data to one file, or choose a folder for automatic backups. You do not need to close Settle first."`
 	Status     admincmd.StatusCmd     `cmd:"" group:"keep" help:"Show a summary of this computer's data, including any changes waiting to be shared."`
 	Passphrase admincmd.PassphraseCmd `cmd:"" group:"keep" help:"Protect this computer's security key with a passphrase, or remove the passphrase."`
 	Renew      admincmd.RenewCmd      `cmd:"" group:"keep" help:"Give this computer a new security key. You may need one if its clock was set to a future date by mistake."`

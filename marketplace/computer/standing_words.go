@@ -130,6 +130,9 @@ func (s Standing) Reached() string {
 // UntilFileReturns explains why saving a transfer file does not lower the count of unshared changes.
 const UntilFileReturns = "Your changes only count as shared once the other person sends a transfer file back and you import it."
 
+// WhoImportsOwnFile follows the export of a transfer file from a host's or volunteer's computer.
+const WhoImportsOwnFile = "Give the file to a recruitment lead or a coordinator. Other hosts and volunteers cannot open it."
+
 // FileFromRemoved follows the import of new changes from a computer that has been removed.
 const FileFromRemoved = "This file is from a computer that has been removed. Work that it had not shared before then does not " +
 	"count, so enter anything that is missing again."

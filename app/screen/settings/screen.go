@@ -173,7 +173,7 @@ func setAside(rows []query.AuditRow) string {
 func (s *screen) where() fyne.CanvasObject {
 	return xwidget.NewTitledCard("Your data", xwidget.VBox(look.Space16,
 		xwidget.NewText(xwidget.Body, "Settle stores all its data in "+s.machine.Folder()+"."), s.sizeText,
-		xwidget.NewText(xwidget.Muted, "A backup is one file that contains everything except this computer’s keys. "+
+		xwidget.NewText(xwidget.Muted, "A backup is one file that contains all this computer’s data except its keys. "+
 			"If your data is lost or damaged, keep this folder, start Settle and select “Restore a backup”.")))
 }
 

@@ -57,6 +57,10 @@ func (c *BackupCmd) Run(e *cli.Env) error {
 		if err != nil {
 			return err
 		}
+		isPartial, err := s.IsPartial(e.Ctx)
+		if err != nil && !damaged {
+			return err
+		}
 		err = e.Answer(struct {
 			File    string `json:"file"`
 			Bytes   int64  `json:"bytes"`
@@ -64,6 +68,9 @@ func (c *BackupCmd) Run(e *cli.Env) error {
 		}{c.File, info.Size(), damaged}, func(p *cli.Paper) {
 			p.Printf("The backup has been saved as %s. It is encrypted, so restoring it on another "+
 				"computer needs the recovery file from when the system was set up. Store the 2 files separately.\n", c.File)
+			if isPartial {
+				p.Printf("The backup only contains your own records, so it cannot restore the whole system.\n")
+			}
 		})
 		if err == nil && damaged {
 			return cli.ErrPartial

@@ -18,6 +18,11 @@ func (c *DigestCmd) Run(e *cli.Env) error {
 		if err != nil {
 			return err
 		}
+		if isPartial, err := s.IsPartial(e.Ctx); err != nil {
+			return err
+		} else if isPartial {
+			e.Say("This computer only holds your own records, so other people’s computers show a different hash.")
+		}
 		if n, err := countWaiting(e, s); err != nil {
 			return err
 		} else if n > 0 {

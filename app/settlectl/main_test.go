@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"math"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -23,6 +24,7 @@ import (
 	"settle.example/settle/assets"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite"
+	"settle.example/settle/sync/excerpt"
 	"settle.example/settle/sync/identity"
 	"settle.example/settle/sync/oplog"
 )
@@ -149,7 +151,7 @@ func joins(ts *testscript.TestScript, neg bool, args []string) {
 	meet(ts, false, args[1:])
 }
 
-// meet A B brings two data folders to the same entries.
+// meet A B brings two data folders up to date with each other. A host or volunteer gets only her own records.
 func meet(ts *testscript.TestScript, neg bool, args []string) {
 	if neg || len(args) != 2 {
 		ts.Fatalf("usage: meet A B")
@@ -162,14 +164,21 @@ func meet(ts *testscript.TestScript, neg bool, args []string) {
 		stores = append(stores, s)
 	}
 	a, b := stores[0], stores[1]
-	for range 3 { // what one learns makes the other write, and be told of
-		ts.Check(errors.Join(give(ctx, b, a), give(ctx, a, b)))
+	for range 4 { // what one learns makes the other write, and be told of
+		ts.Check(errors.Join(give(ctx, a, b), give(ctx, b, a)))
 	}
 	ts.Check(errors.Join(a.Close(), b.Close()))
 }
 
 // give hands on what one store has and another lacks.
 func give(ctx context.Context, from, to *sqlite.Store) error {
+	admission, err := from.Admission(ctx, oplog.DeviceID(to.Device()))
+	if err != nil {
+		return err
+	}
+	if admission == sqlite.AdmissionPartial {
+		return giveOwn(ctx, from, to)
+	}
 	has, err := from.Vector(ctx)
 	if err != nil {
 		return err
@@ -188,6 +197,27 @@ func give(ctx context.Context, from, to *sqlite.Store) error {
 		}
 	}
 	done, err := to.Append(ctx, runs...)
+	return errors.Join(append(done.Faults, err)...)
+}
+
+// giveOwn is give for a host or volunteer.
+func giveOwn(ctx context.Context, from, to *sqlite.Store) (err error) {
+	var held excerpt.List
+	if held.Whole, err = to.Heads(ctx); err != nil {
+		return err
+	}
+	if err := to.FillList(ctx, &held); err != nil {
+		return err
+	}
+	answer, err := from.AnswerFor(ctx, oplog.Place{Device: oplog.DeviceID(to.Device())}, &held)
+	if err != nil {
+		return err
+	}
+	runs, err := from.ReadRuns(ctx, answer.Ranges, math.MaxInt)
+	if err != nil {
+		return err
+	}
+	done, err := to.TakeExcerpt(ctx, answer.Excerpt, runs...)
 	return errors.Join(append(done.Faults, err)...)
 }
 

@@ -1,6 +1,7 @@
 package replication
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"os"
@@ -218,9 +219,11 @@ func (s *Service) poll(ctx context.Context) {
 	if err != nil {
 		return
 	}
-	loose, err := s.store.LooseCount(ctx)
-	if err != nil {
-		return
+	var held uint64 // the cursor only counts whole logs
+	if s.admission.Standing(oplog.DeviceID(s.self)) == replica.Partial {
+		if held, _, err = s.store.Holdings(ctx); err != nil {
+			return
+		}
 	}
 	n := s.node.Status(ctx)
 	now := Status{At: time.Now().UTC().Truncate(time.Second), Connected: true, Device: n.Self, Listens: n.Address, Pool: n.Pool, Own: local}
@@ -277,7 +280,7 @@ func (s *Service) poll(ctx context.Context) {
 		now.Trouble, now.TroubleAt = TroubleNone, ""
 	}
 	s.mu.Lock()
-	now.Entries, now.PortTaken = s.entries+loose, s.portTaken
+	now.Entries, now.PortTaken = cmp.Or(held, s.entries), s.portTaken
 	now.SharedAt, now.SharedBy, now.Ahead = s.status.SharedAt, s.status.SharedBy, s.status.Ahead
 	now.Shared, now.Holders = s.status.Shared, s.status.Holders
 	now.mergeHolders(slices.Concat(confirmed, brought, s.visitors), counts)

@@ -83,11 +83,3 @@ func lastListOf(ctx context.Context, q querier, device core.DeviceID) (*excerpt.
 	}
 	return &excerpt.List{}, err
 }
-
-// LooseCount returns how many entries this computer holds without their logs.
-func (s *Store) LooseCount(ctx context.Context) (uint64, error) {
-	return get(ctx, s.readers.look, func(q querier) (n uint64, err error) {
-		_, err = one(ctx, q, "SELECT CASE WHEN EXISTS (SELECT 1 FROM setting WHERE key = ?) THEN (SELECT count(*)"+looseEntries+") END", []any{settingPartial}, &n)
-		return n, err
-	})
-}

@@ -83,7 +83,7 @@ func (s *standing) looseRemovals() (all []oplog.Place) {
 // offersUnasked chooses what to write for nobody in particular. The managers' logs let any member check a newcomer's
 // invitation while its sender is away.
 func (s *standing) offersUnasked(log oplog.DeviceID) bool {
-	wanted := log == s.From || s.marks.Managers[core.DeviceID(log)]
+	wanted := log == s.From || s.marks.Managers[core.DeviceID(log)] && !s.isPartial(s.From)
 	return wanted && s.Head(log).Seq <= maxUnasked && (len(s.members) > 1 || s.joining())
 }
 

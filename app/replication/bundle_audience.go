@@ -1,6 +1,7 @@
 package replication
 
 import (
+	"cmp"
 	"context"
 	"io"
 
@@ -21,23 +22,19 @@ func audienceOf(ctx context.Context, store *sqlite.Store, o Exporting) (to audie
 	if to.members, err = store.Standings(ctx); err != nil {
 		return to, err
 	}
-	if to.Recipients, err = readersOf(ctx, store); err != nil {
-		return to, err
-	}
 	isPartial := to.members[oplog.DeviceID(store.Device())] == sqlite.AdmissionPartial
 	switch {
 	case o.For != nil && isPartial:
 		return to, sqlite.ErrNoSource
 	case o.For != nil:
 		err = to.addHolder(ctx, store, o.For)
-	case o.Since == nil || isPartial:
-	case to.members[o.Since.From] == sqlite.AdmissionPartial:
-		to.only, to.Recipients = oplog.Place{Device: o.Since.From}, sqlite.Recipients{Full: []identity.Recipient{to.Partial[o.Since.From]}}
+	case o.Since != nil && !isPartial && to.members[o.Since.From] == sqlite.AdmissionPartial:
+		to.only, to.Full = oplog.Place{Device: o.Since.From}, make([]identity.Recipient, 1)
+		to.Full[0], err = store.RecipientOf(ctx, o.Since.From)
+	default:
+		to.Recipients, err = readersOf(ctx, store)
 	}
-	if err != nil {
-		return to, err
-	}
-	return to, checkCount(to.Recipients)
+	return to, cmp.Or(err, checkCount(to.Recipients))
 }
 
 func (to *audience) addHolder(ctx context.Context, store *sqlite.Store, i *Invitation) error {
@@ -47,8 +44,10 @@ func (to *audience) addHolder(ctx context.Context, store *sqlite.Store, i *Invit
 	}
 	at := oplog.Place{Device: i.Inviter, Seq: i.Seq}
 	admission, err := store.AdmissionBy(ctx, at)
-	if admission != sqlite.AdmissionMember {
-		to.only, to.Full = at, nil
+	if admission == sqlite.AdmissionMember {
+		to.Recipients, err = readersOf(ctx, store)
+	} else {
+		to.only = at
 	}
 	to.Full, to.Partial = append(to.Full, opening.Recipient()), nil
 	return err
@@ -77,9 +76,9 @@ func checkCount(to sqlite.Recipients) error {
 		return core.Errorf(core.Refused, "You cannot save a transfer file until this computer has "+
 			"another member’s details. First, import the transfer file that was made for your invitation. "+
 			"If there is none, ask for a new invitation with its own transfer file.")
-	case len(to.Full)+len(to.Partial) > identity.MaxReaders:
+	case len(to.Full) > identity.MaxReaders:
 		return core.Errorf(core.Refused, "You cannot save a transfer file because this system has more "+
-			"than %d computers.", identity.MaxReaders)
+			"than %d computers that hold every record.", identity.MaxReaders)
 	}
 	return nil
 }

@@ -93,6 +93,7 @@ type exporter struct {
 	isPartial  bool          // it is a partial computer's bundle
 	isWhole    bool          // with all that it holds on its list
 	isWithheld bool          // apart from its own log: see visits.request
+	isHeldBack bool          // its entries must wait: see visits.mayOvertake
 	wants      []oplog.Place // private parts that its source lacks
 }
 

@@ -258,7 +258,10 @@ func (i *importer) noteList() error {
 // noteCaughtUp tells the store if it now holds all that the exporter did.
 func (i *importer) noteCaughtUp() error {
 	counts, err := standsForAll(i.ctx, i.store, i.done.From)
-	if err = errors.Join(err, i.load()); err != nil || !counts || i.taken != nil {
+	if err != nil || !counts || i.taken != nil {
+		return err
+	}
+	if err := i.load(); err != nil {
 		return err
 	}
 	for _, theirs := range i.done.Held {

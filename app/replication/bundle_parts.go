@@ -29,7 +29,7 @@ func encryptParts(out io.Writer, to sqlite.Recipients, envelope func(oplog.Devic
 	}
 	readers := slices.Collect(maps.Keys(to.Partial))
 	rand.Shuffle(len(readers), func(i, j int) { readers[i], readers[j] = readers[j], readers[i] })
-	outer, err := identity.EncryptFile(out, slices.AppendSeq(slices.Clone(to.Full), maps.Values(to.Partial)))
+	outer, err := outerLayer(out, slices.AppendSeq(slices.Clone(to.Full), maps.Values(to.Partial)))
 	if err != nil {
 		return nil, err
 	}
@@ -55,6 +55,18 @@ func encryptParts(out io.Writer, to sqlite.Recipients, envelope func(oplog.Devic
 	return nestedWriter{inner, outer}, err
 }
 
+// outerLayer is left out if there are too many members for one. Outsiders can then count the envelopes.
+func outerLayer(out io.Writer, members []identity.Recipient) (io.WriteCloser, error) {
+	if len(members) > identity.MaxReaders {
+		return unclosed{out}, nil
+	}
+	return identity.EncryptFile(out, members)
+}
+
+type unclosed struct{ io.Writer }
+
+func (unclosed) Close() error { return nil }
+
 type nestedWriter struct {
 	io.WriteCloser
 	outer io.Closer
@@ -66,18 +78,26 @@ func (w nestedWriter) Close() error { return errors.Join(w.WriteCloser.Close(), 
 // as identity.DecryptFile does.
 func decryptBundle(in io.Reader, keys []identity.Key) (*bufio.Reader, error) {
 	const buffer = 64 << 10
-	plain, err := identity.DecryptFile(in, keys...)
-	if err != nil {
-		return nil, err
+	hasParts := func(r *bufio.Reader) bool {
+		line, _ := r.Peek(len(firstLine(partsVersion))) // what reads it next reports any damage
+		return string(line) == firstLine(partsVersion)
 	}
-	r := bufio.NewReaderSize(plain, buffer)
-	if line, _ := r.Peek(len(firstLine(partsVersion))); string(line) != firstLine(partsVersion) {
-		return r, nil // its header reports any damage
+	var plain io.Reader
+	r := bufio.NewReaderSize(in, buffer)
+	if !hasParts(r) {
+		outer, err := identity.DecryptFile(r, keys...)
+		if err != nil {
+			return nil, err
+		}
+		if r = bufio.NewReaderSize(outer, buffer); !hasParts(r) {
+			return r, nil
+		}
 	}
+	var err error
 	f := fields{r: r}
 	f.fill(make([]byte, len(firstLine(partsVersion))))
 	var forFormerKey io.Reader // the file may also have one for the present key
-	for range identity.MaxReaders + 1 {
+	for range oplog.MaxDevices {
 		switch kind, err := r.ReadByte(); {
 		case err == nil && kind == itemEnd:
 			if plain, err = identity.DecryptFile(r, keys...); errors.Is(err, identity.ErrNotForYou) && forFormerKey != nil {

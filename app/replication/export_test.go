@@ -41,11 +41,11 @@ func Visit(ctx context.Context, asker, source *sqlite.Store, pass func(message [
 	if err != nil {
 		return gossip.Visited{}, err
 	}
-	return visits{asker}.Ask(ctx, from, known == sqlite.AdmissionMember, func(request []byte) (answer []byte, err error) {
+	return newVisits(asker).Ask(ctx, from, known == sqlite.AdmissionMember, func(request []byte) (answer []byte, err error) {
 		if request, err = pass(request); err != nil {
 			return nil, err
 		}
-		if answer, _, err = (visits{source}).Answer(ctx, oplog.DeviceID(asker.Device()), request); err != nil {
+		if answer, _, err = newVisits(source).Answer(ctx, oplog.DeviceID(asker.Device()), request); err != nil {
 			return nil, err
 		}
 		return pass(answer)
@@ -64,3 +64,6 @@ func Readable(ctx context.Context, store *sqlite.Store, file []byte) ([]byte, er
 	}
 	return io.ReadAll(r)
 }
+
+// Seal encrypts a bundle with envelopes.
+var Seal = transfer{}.Seal

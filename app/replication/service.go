@@ -160,7 +160,7 @@ func (s *Service) connect(ctx context.Context, o Options, system oplog.Hash, sel
 	config.System, config.Key, config.Log, config.Admission, config.Proof = system, self, LogOf(s.store), s.admission, proof
 	config.Listen, config.Advertise, config.Pool, config.Peers = o.Listen, o.Advertise, o.Pool, o.Peers
 	config.AlwaysOn, config.Discover, config.Logger, config.Book = o.AlwaysOn, o.Discover, o.Logger, addressBook{s.store}
-	config.Visits, config.Visited = serviceVisits{visits{s.store}, s}, s.visited
+	config.Visits, config.Visited = serviceVisits{newVisits(s.store), s}, s.visited
 	config.Twin, config.Notice, config.Removed, config.Clock = s.twin, s.notice, s.removed, s.now
 	s.wasPartial.Store(s.admission.Standing(self.ID()) == replica.Partial)
 	if o.MaxLinks > 0 || o.AlwaysOn {

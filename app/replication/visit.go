@@ -4,18 +4,37 @@ import (
 	"bufio"
 	"bytes"
 	"context"
+	"crypto/sha256"
 	"errors"
+	"maps"
 	"slices"
+	"sync"
+	"time"
 
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite"
+	"settle.example/settle/sync/excerpt"
 	"settle.example/settle/sync/gossip"
 	"settle.example/settle/sync/oplog"
 	"settle.example/settle/sync/replica"
 )
 
 // visits implements gossip.Visits with bundles. The connection is encrypted already.
-type visits struct{ store *sqlite.Store }
+type visits struct {
+	store *sqlite.Store
+	idle  *sync.Map // an idleAnswer for each computer that was up to date
+}
+
+func newVisits(store *sqlite.Store) visits { return visits{store, new(sync.Map)} }
+
+// idleAnswer is given again until her list or the store changes, because most visits find nothing new. She cannot tell
+// it from a fresh one, or she would see when other people write.
+type idleAnswer struct {
+	revision int64
+	list     [sha256.Size]byte
+	answer   []byte
+	visited  gossip.Visited
+}
 
 // Bounds of one request. The next takes the rest.
 const (
@@ -38,7 +57,7 @@ func (v visits) Ask(ctx context.Context, source oplog.DeviceID, isKnown bool, sw
 		}
 		isIdle := len(e.ranges)+len(e.photos) == 0 && !e.isWithheld
 		if last != nil && last.done.isOld() && sent.isWhole && (isIdle || e.repeats(sent)) {
-			return v.visited(ctx, &last.done.Contents, len(e.ranges) == 0)
+			return v.visited(ctx, &last.done.Contents, len(e.ranges) == 0 && !e.isHeldBack)
 		}
 		request, err := e.unfinished()
 		if err != nil {
@@ -90,7 +109,11 @@ func (v visits) request(ctx context.Context, last *importer, isKnown bool, offer
 	case e.isWithheld: // so that the source sends her log back
 		e.contents.Held = slices.DeleteFunc(e.contents.Held, func(h oplog.Held) bool { return h.Device == e.contents.From })
 	}
-	if last == nil || e.isWithheld || len(last.taken.Whole) == 0 {
+	mayOvertake, err := v.mayOvertake(ctx, last)
+	if err != nil {
+		return nil, err
+	}
+	if e.isHeldBack = mayOvertake && len(e.ranges) > 0; last == nil || e.isWithheld || e.isHeldBack || len(last.taken.Whole) == 0 {
 		e.ranges, e.photos = nil, nil
 	}
 	e.photos = slices.DeleteFunc(e.photos, func(id core.BlobID) bool { return offered[id] })
@@ -99,6 +122,26 @@ func (v visits) request(ctx context.Context, last *importer, isKnown bool, offer
 		offered[id] = true
 	}
 	return e, e.addList(isKnown)
+}
+
+// mayOvertake reports whether the source lacks a recent removal that she knows of. She cannot send it, and the source
+// would pass her entries on to the computer that has been removed.
+func (v visits) mayOvertake(ctx context.Context, last *importer) (bool, error) {
+	if last == nil || last.taken.Complete {
+		return false, nil
+	}
+	marks, err := v.store.Landmarks(ctx)
+	if err != nil || !marks.FreshRemoval {
+		return false, err
+	}
+	for at := range excerpt.Items(last.taken.Logs) {
+		if log := core.DeviceID(at.Device); at.Seq >= marks.Removals[log] {
+			delete(marks.Removals, log)
+		}
+	}
+	whole, err := v.store.Vector(ctx)
+	maps.DeleteFunc(marks.Removals, func(log core.DeviceID, seq uint64) bool { return whole[oplog.DeviceID(log)] >= seq })
+	return len(marks.Removals) > 0, err
 }
 
 func firstEntries(ranges []oplog.Range, most uint64) []oplog.Range {
@@ -135,14 +178,25 @@ func (v visits) Answer(ctx context.Context, asker oplog.DeviceID, request []byte
 	if i.held == nil || i.held.From != asker {
 		return nil, gossip.Visited{}, errNotAsExpected
 	}
+	revision, list := v.store.Revision(), i.held.Sum()
+	if stored, isKnown := v.idle.Load(asker); isKnown {
+		if last := stored.(idleAnswer); last.revision == revision && last.list == list {
+			return last.answer, last.visited, nil
+		}
+	}
 	e, err := envelopeFor(ctx, v.store, oplog.Place{Device: asker}, i.held, Exporting{})
 	if err != nil {
 		return nil, gossip.Visited{}, err
 	}
+	e.contents.Made = time.Unix(0, 0) // see idleAnswer
 	answer, err := e.unfinished()
+	answer = append(answer, itemEnd)
 	reached := Contents{Held: e.answer.Reached}
-	isInStep := e.contents.Entries == 0 && e.answer.Excerpt.Complete
-	return append(answer, itemEnd), gossip.Visited{InStep: isInStep, Own: reached.head(e.contents.From).Seq}, err
+	visited := gossip.Visited{InStep: e.contents.Entries == 0 && e.answer.Excerpt.Complete, Own: reached.head(e.contents.From).Seq}
+	if err == nil && visited.InStep && len(e.photos) == 0 {
+		v.idle.Store(asker, idleAnswer{e.answer.Revision, list, slices.Clone(answer), visited})
+	}
+	return answer, visited, err
 }
 
 // takeBytes imports a bundle that is not encrypted.

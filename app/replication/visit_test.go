@@ -113,3 +113,21 @@ func TestAnUnknownSourceIsToldNothing(t *testing.T) {
 	expect.Equal(t, done.New, 0)
 	expect.Lacks(t, string(first), string(new(founder.Device())[:]))
 }
+
+func TestHerWorkDoesNotOvertakeARemoval(t *testing.T) {
+	founder := found(t)
+	tom, gone, ann := admitted(t, founder, lead), admitted(t, founder, alwaysOn), admitted(t, founder, host)
+	carry(t, founder, tom)
+	visit := func(source *sqlite.Store) bool {
+		return sure(replication.Visit(t.Context(), ann, source, func(message []byte) ([]byte, error) { return message, nil })).InStep
+	}
+	do(t, founder, members.RevokeDevice{Device: gone.Device(), Reason: core.ReasonLost})
+	visit(founder)
+	room(t, ann)
+	expect.Equal(t, visit(tom), false)
+	expect.Equal(t, holds(t, tom, ann), false)
+
+	carry(t, founder, tom)
+	expect.Equal(t, visit(tom), true)
+	expect.Equal(t, holds(t, tom, ann), true)
+}

@@ -9,6 +9,7 @@ type Landmarks struct {
 	// Removals is how far a computer must hold each log to know of every removed computer and withdrawn invitation.
 	Removals      map[core.DeviceID]uint64
 	RecentRemoval bool                   // the last of those is under 60 days old
+	FreshRemoval  bool                   // it is under a day old, so it is probably still on its way to anyone who lacks it
 	Managers      map[core.DeviceID]bool // the computers whose logs decide who is a member
 	RemovedAt     map[core.DeviceID]core.Instant
 	Demoted       []core.ID    // members who have lost their last full role; that counts as a removal

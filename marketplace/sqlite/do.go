@@ -37,6 +37,9 @@ func (s *Store) do(ctx context.Context, c command.Command, last func(*tx, comman
 		if removed, err := isRemoved(ctx, t, t.sys, t.meta.self); removed || err != nil {
 			return cmp.Or(err, visibility.ErrRemoved)
 		}
+		if t.awaitsAdmission() && t.sys.ID.IsZero() {
+			return errStillJoining
+		}
 		if err := t.advanceTime(ctx); err != nil {
 			return err
 		}
@@ -102,3 +105,6 @@ func (t *tx) writerOrRefusal(ctx context.Context) (self *identity.Device, refusa
 var errReadOnlyCopy = core.Errorf(core.NotAMember,
 	"You cannot make changes, because this computer does not have a security key for this system. "+
 		"Ask your Settle registrar (who manages access) to invite you, or restore a backup using the recovery file.")
+
+var errStillJoining = core.Errorf(core.NotAMember, "You cannot make changes until this computer has finished joining. "+
+	"It is waiting to hear from the person who invited you.")

@@ -198,6 +198,16 @@ func (s *Store) Recipients(ctx context.Context) (Recipients, error) {
 	return to, nil
 }
 
+// RecipientOf returns one computer's key, or zero.
+func (s *Store) RecipientOf(ctx context.Context, device oplog.DeviceID) (identity.Recipient, error) {
+	return get(ctx, s.askEvenIfRemoved, func(a *asking) (key identity.Recipient, _ error) {
+		if d := a.sys.Devices[core.DeviceID(device)]; d != nil {
+			key = d.Recipient
+		}
+		return key, nil
+	})
+}
+
 // HashAt returns an entry's hash, or zero if its log is not stored that far.
 func (s *Store) HashAt(ctx context.Context, at oplog.Place) (hash oplog.Hash, err error) {
 	err = s.readers.look(ctx, func(q querier) error {

@@ -16,7 +16,8 @@ import (
 
 // Answer is what a full computer has for a partial one.
 type Answer struct {
-	Excerpt *excerpt.Excerpt
+	Excerpt  *excerpt.Excerpt
+	Revision int64 // of the snapshot: see [Store.Revision]
 
 	Own    []oplog.DeviceID // her computers, whose logs she holds whole
 	Ranges []oplog.Range    // what she lacks of those
@@ -105,6 +106,7 @@ func (c *chooser) answer(reader oplog.Place, held *excerpt.List) (Answer, error)
 		lacked: map[core.DeviceID]uint64{}, items: map[core.Ref]excerpt.Item{},
 	}
 	n.Excerpt = &excerpt.Excerpt{System: m.system, From: oplog.DeviceID(m.self), For: reader, Whole: held.Whole, Complete: true}
+	n.Revision = m.revision
 	for at, item := range excerpt.Items(held.Loose) {
 		n.listed[refOf(at)] = item
 	}

@@ -70,15 +70,12 @@ func (a *asking) chooseFor(ctx context.Context, person core.ID, device core.Devi
 
 func (c *chooser) findRivals() {
 	c.rivals = map[core.DeviceID]core.ID{}
-	for _, r := range c.sys.Removals() {
-		if !c.owners.of[r.Device].IsZero() {
-			continue
-		}
-		ref, err := c.invitedBy(c.ctx, r.Device)
+	for _, device := range c.owners.nobodys {
+		ref, err := c.invitedBy(c.ctx, device)
 		c.err = cmp.Or(c.err, err)
 		if i, ok := c.sys.InvitationByRef(ref); ok {
-			c.rivals[r.Device] = i.Person
-			c.follow(keyOfDevice(r.Device))
+			c.rivals[device] = i.Person
+			c.follow(keyOfDevice(device))
 		}
 	}
 }

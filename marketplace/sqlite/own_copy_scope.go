@@ -16,6 +16,7 @@ type owners struct {
 	devices    map[core.ID][]core.DeviceID
 	everFull   []core.ID       // who has ever had a full role
 	full       []core.DeviceID // the current keys of those who have one now
+	nobodys    []core.DeviceID // removed, and without an owner
 	successors map[core.DeviceID]core.DeviceID
 }
 
@@ -46,6 +47,11 @@ func ownersIn(sys *core.System) *owners {
 	}
 	for device, person := range o.of {
 		o.devices[person] = append(o.devices[person], device)
+	}
+	for _, r := range sys.Removals() {
+		if !r.Device.IsZero() && o.of[r.Device].IsZero() {
+			o.nobodys = append(o.nobodys, r.Device)
+		}
 	}
 	for id, p := range sys.Persons {
 		if !p.EverHeld(core.FullRoles) {

@@ -153,7 +153,7 @@ func (a *asking) markRemovals(ctx context.Context, marks *computer.Landmarks) er
 	if err != nil || last.IsZero() {
 		return err
 	}
-	marks.RecentRemoval = last > a.now-recentRemoval
+	marks.FreshRemoval, marks.RecentRemoval = last > a.now-day, last > a.now-recentRemoval
 	marks.Removals, err = a.placesOf(ctx, `SELECT d.key, max(e.id) FROM entry e CROSS JOIN device d ON d.id = e.id >> 40
 		WHERE e.aggregate IN (SELECT id FROM aggregate WHERE kind = {aggregate: system}) AND (e.clock >> 16) / 1000 <= ?
 		GROUP BY d.id`, last)

@@ -72,7 +72,7 @@ func foundIn(ctx context.Context, dir string, f Founding, o Options) (*Store, er
 }
 
 func (s *Store) found(ctx context.Context, facts rooms.SystemFounding, f Founding) error {
-	if s.revision() != unseen {
+	if s.Revision() != unseen {
 		return hasSystem(s.dir)
 	}
 	self, err := s.newKey()

@@ -56,7 +56,7 @@ func (s *Store) Subscribe(f func(core.Change)) (cancel func()) {
 	w.calls[id] = f
 	if !w.running && !s.isClosed() {
 		w.running = true
-		w.seen = s.revision()
+		w.seen = s.Revision()
 		w.done.Go(w.run)
 	}
 	return func() {
@@ -75,8 +75,8 @@ func (s *Store) isClosed() bool {
 	}
 }
 
-// revision returns the file's current revision, or unseen if it cannot be read.
-func (s *Store) revision() int64 {
+// Revision returns a number that grows whenever the records change. It is negative if it cannot be read.
+func (s *Store) Revision() int64 {
 	revision := int64(unseen)
 	if err := s.readers.look(context.Background(), func(q querier) error {
 		m, err := readMeta(context.Background(), q)

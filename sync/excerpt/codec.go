@@ -60,6 +60,14 @@ func signedBytes(tag string, encoded []byte) []byte {
 	return append([]byte(tag), sum[:]...)
 }
 
+// Sum is the same for lists that differ only in when they were made.
+func (l *List) Sum() [sha256.Size]byte {
+	undated := *l
+	undated.Made = 0
+	encoded, _ := cbor.Marshal(undated) // its types always encode
+	return sha256.Sum256(encoded)
+}
+
 // ReadList decodes a list and checks its signature.
 func ReadList(signed []byte) (*List, error) {
 	l := new(List)

@@ -11,8 +11,8 @@ import (
 
 // Bounds of an encrypted file.
 const (
-	// MaxReaders is how many recipients a file can be encrypted to.
-	MaxReaders = 4096
+	// MaxReaders is how many recipients a file can be encrypted to. The age library allows no more.
+	MaxReaders = 1024
 	// maxFileHeader bounds the age header: about a hundred bytes for each reader.
 	maxFileHeader = 512 << 10
 )

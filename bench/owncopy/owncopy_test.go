@@ -23,6 +23,7 @@ import (
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/marketplace/sqlite/storetest"
 	"settle.example/settle/sync/excerpt"
+	"settle.example/settle/sync/identity"
 	"settle.example/settle/sync/oplog"
 )
 
@@ -132,10 +133,17 @@ func measureSource(b *testing.B, systems string) {
 	_, key, err := source.Identity(ctx)
 	must(0, err)
 	lists := map[oplog.DeviceID]*excerpt.List{}
+	keys := must(largesystem.Read(filepath.Join(systems, strconv.Itoa(large)))).Keys
 	for device := range must(source.Recipients(ctx)).Partial {
-		if len(lists) < 1000 {
+		if len(lists) < 1000 && slices.Contains(keys, device.String()) {
 			a := must(source.AnswerFor(ctx, oplog.Place{Device: device}, nil))
-			lists[device] = &excerpt.List{Whole: a.Held, Loose: a.Excerpt.Logs}
+			for _, item := range excerpt.Items(a.Excerpt.Logs) {
+				item.Body, item.Private = nil, nil
+			}
+			held := &excerpt.List{From: device, Whole: a.Held, Loose: a.Excerpt.Logs}
+			owner := must(identity.Open(filepath.Join(systems, strconv.Itoa(large), largesystem.Keys, device.String()), identity.Lock{}))
+			must(0, source.NoteList(ctx, held, must(held.Sign(owner)), time.Now()))
+			lists[device] = held
 		}
 	}
 	for b.Loop() {
@@ -153,7 +161,7 @@ func measureSource(b *testing.B, systems string) {
 	file := filepath.Join(b.TempDir(), "everyone")
 	b.ReportMetric(processorTime(func() { must(replication.Export(ctx, source, file, replication.Exporting{NoPhotos: true})) })/1000, "file-s")
 	b.ReportMetric(kibibytes(file)/1024, "file-MiB")
-	b.ReportMetric(float64(len(must(source.Recipients(ctx)).Partial)), "envelopes")
+	b.ReportMetric(float64(len(lists)), "envelopes")
 }
 
 // measureUpgrade has a host with every record drop other people's.

@@ -74,6 +74,13 @@ func (s *Store) NoteList(ctx context.Context, held *excerpt.List, signed []byte,
 	})
 }
 
+// Listed returns the computers whose lists have been kept.
+func (s *Store) Listed(ctx context.Context) (map[oplog.DeviceID]bool, error) {
+	return get(ctx, s.readers.look, func(q querier) (map[oplog.DeviceID]bool, error) {
+		return collectMap[oplog.DeviceID, bool](ctx, q, "SELECT device, 1 FROM partial_list", nil)
+	})
+}
+
 // lastListOf returns an empty list if none has been kept.
 func lastListOf(ctx context.Context, q querier, device core.DeviceID) (*excerpt.List, error) {
 	var signed []byte

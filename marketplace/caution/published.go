@@ -19,7 +19,7 @@ func (c *checker) offering(drafts []core.Draft) error {
 	for _, d := range drafts {
 		text := d.Private.Text
 		if _, found := giveaway.Hide(text[core.FieldTitle]+"\n"+text[core.FieldOffers], true); found != nil {
-			c.add(Read, "The offer includes “"+strings.Join(found, "” and “")+"”. Every member can read an offer, "+
+			c.add(Read, "The offer includes “"+strings.Join(found, "” and “")+"”. Leads at every trust can read an offer, "+
 				"so it should not give a home address or a door code. A public meeting place is fine.")
 		}
 	}

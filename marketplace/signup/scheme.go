@@ -38,7 +38,7 @@ func (s Scheme) Recipient() string {
 
 // Privacy says who will be able to see the details in an offer.
 const Privacy = "Anyone who can read the mailbox that you send it to can see your email. When your offer is added to " +
-	"Settle, those who run the scheme can see your name, trust, offer and the first part of your postcode. " +
+	"Settle, the people who run the scheme can see your name, trust, offer and the first part of your postcode. " +
 	"Those details, and the dates and rents of bookings, are stored on their computers without encryption.\n\n" +
 	"Your address, phone number and email address are encrypted. Your trust’s recruitment leads and the coordinators " +
 	"can read them. When you accept a guest, the guest and their leads get your address and phone number. " +

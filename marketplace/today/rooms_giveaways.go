@@ -18,7 +18,7 @@ func (r *reader) findGiveaways() {
 			}
 			if room, err := r.View().Room(id); err == nil { // the Source keeps the error
 				_, found, _ := giveaway.CheckRoom(r.View(), room)
-				t.detail = sentences(found, "Every member can read this.")
+				t.detail = sentences(found, "Leads at every trust can read this.")
 			}
 			return t
 		})

@@ -71,6 +71,6 @@ func (s *tax) Help() []ui.HelpSection {
 			"Check your own records for payments near the start or end of a tax year. " +
 			"Include anything you charge for meals or cleaning."},
 		{Heading: "Who can see this page", Body: "Only you can see this page. However, the booking dates and rents used " +
-			"for these figures are also stored on the computers of those who run the scheme."},
+			"for these figures are also stored on the computers of the people who run the scheme."},
 	}
 }

@@ -223,7 +223,7 @@ func (s *roomPage) explain() string {
 		if !d.OfferedAt.IsZero() {
 			return "Your trust has received your offer. The room will appear in searches when you finish the listing and publish it."
 		}
-		return "This room does not appear in searches yet. The draft is already stored on the computers of those who run the scheme, " +
+		return "This room does not appear in searches yet. The draft is already stored on the computers of the people who run the scheme, " +
 			"but Settle does not show it to them."
 	case core.RoomLive:
 		if d.Reprice {

@@ -23,7 +23,7 @@ type backgroundChoice struct {
 func newBackgroundChoice() *backgroundChoice {
 	c := &backgroundChoice{tick: xwidget.NewCheckBox("I also moved to the UK from overseas", nil)}
 	c.field = xwidget.NewField("Background (optional)", "Some people ask for a volunteer who has also moved to the UK. "+
-		"Your answer is stored without encryption on the computers of those who run the scheme.", c.tick)
+		"Your answer is stored without encryption on the computers of the people who run the scheme.", c.tick)
 	c.field.Hidden = true
 	return c
 }

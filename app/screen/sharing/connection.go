@@ -91,7 +91,7 @@ func (s State) listenText() string {
 		return "This computer is not connected at the moment."
 	case s.PortTaken:
 		return "Another program is using the port, so other computers cannot connect to this one. " +
-			"Sharing will still work if this computer can connect to another member’s computer."
+			"Sharing will still work if this computer can connect to a lead’s, coordinator’s or always-on computer."
 	case s.Listens != "":
 		return "Other computers can connect to this one at " + s.Listens + "."
 	case s.Listen:
@@ -146,12 +146,16 @@ func (s *screen) Help() []ui.HelpSection {
 		{Heading: "How sharing works", Body: "Everything you do is saved on this computer straight away. " +
 			"Settle then shares your changes with other members’ computers, either directly or through another computer. " +
 			"Settle does not need a central server."},
+		{Heading: "Hosts and volunteers", Body: "A host’s or volunteer’s computer only holds their own records. " +
+			"It shares with the computers of the people who run the scheme, and with always-on computers. " +
+			"It does not share with other hosts or volunteers, or pass on anyone else’s changes."},
 		{Heading: "Working offline", Body: "You can continue working. Your changes will be shared as soon as " +
 			"Settle connects to another computer, even days later. If 2 people request the same nights, the computer that " +
 			"manages the room’s calendar decides who gets them. Both people will see the same result."},
 		{Heading: "Who can see personal details", Body: "Guests’ names, home addresses and messages are encrypted. " +
-			"Computers without permission pass them on but cannot read them. Members’ names, listings, offers of help and " +
-			"the dates and rents of bookings are not encrypted. Hosts’ and volunteers’ computers only get their own records."},
+			"Computers without permission cannot read them. Members’ names, listings, offers of help and " +
+			"the dates and rents of bookings are not encrypted. They are stored on always-on computers, and on " +
+			"the computers of leads, coordinators, registrars and guardians."},
 		{Heading: "Changes not applied", Body: "Some changes depend on information that has not arrived yet. " +
 			"Settle applies them automatically when the information arrives. " +
 			"Settle also keeps a record of rejected changes, so everyone can see who tried to make them."},
@@ -159,6 +163,6 @@ func (s *screen) Help() []ui.HelpSection {
 			"It is safe to import the same file twice. The file can only be opened on computers that joined the system " +
 			"before the file was saved."},
 		{Heading: "If incoming connections are blocked", Body: "Many trusts block incoming connections. " +
-			"Sharing still works if this computer can connect to one other computer, such as your trust’s always-on computer."},
+			"Sharing still works if this computer can connect to a lead’s, coordinator’s or always-on computer."},
 	}
 }

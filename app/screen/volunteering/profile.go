@@ -125,7 +125,7 @@ func (s *screen) addDaysAway(w *match.Workload) {
 	ui.ActForm{
 		Title: "Add days away", Verb: "Save", Toast: "These dates have been saved.", Fields: []*xwidget.Field{firstField, lastField, blockField},
 		Body: "Recruitment leads cannot request help that starts on these dates. Settle shows the dates to leads " +
-			"and coordinators. They are also stored without encryption on the computers of those who run the scheme.",
+			"and coordinators. They are also stored without encryption on the computers of the people who run the scheme.",
 		Command: func() command.Command {
 			from, firstErr := first.Value()
 			to, lastErr := last.Value()
@@ -175,7 +175,7 @@ func (s *screen) changeDetails(w *match.Workload) {
 	ui.ActForm{
 		Title: "About " + s.youOr("you", w.Name), Verb: "Save", Toast: "The details have been saved.",
 		Body: "Leads see these details when they choose a volunteer. " +
-			"They are also stored without encryption on the computers of those who run the scheme.",
+			"They are also stored without encryption on the computers of the people who run the scheme.",
 		Fields: []*xwidget.Field{
 			xwidget.NewField("Staff group (optional)", "", staffGroup), xwidget.NewField("Workplace (optional)", "", site),
 			xwidget.NewField("Background (optional)", "Some new colleagues ask for a volunteer who also moved to the UK "+

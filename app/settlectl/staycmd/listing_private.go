@@ -10,7 +10,7 @@ import (
 )
 
 type privateFlag struct {
-	KeepPrivate bool `help:"Keep text that looks like an address, contact details or a door code. Every member can read it."`
+	KeepPrivate bool `help:"Keep text that looks like an address, contact details or a door code. Leads at every trust can read it."`
 }
 
 // checked names any private details in a listing's words, and returns the words to save.

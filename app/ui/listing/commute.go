@@ -121,7 +121,7 @@ func CommuteCard(desk ui.Desk, room *core.Room, site string) fyne.CanvasObject {
 func askCommute(desk ui.Desk, room *core.Room, site string) {
 	q := NewCommuteQuestion(desk, room, site)
 	ui.ActForm{
-		Title: "Getting to work", Body: rooms.CommuteQuestion + " Every member can see your answer.",
+		Title: "Getting to work", Body: rooms.CommuteQuestion + " Leads at every trust can see your answer.",
 		Verb: "Save travel time", Toast: "The travel time has been saved.", Fields: q.Fields(),
 		Command: func() command.Command {
 			q.Check()

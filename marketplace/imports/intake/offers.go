@@ -153,7 +153,7 @@ func (r *offerReader) offer() imports.ImportOffer {
 	}
 	if typed := title + "\n" + note; guests.HideContacts(typed) != typed { // here too, so that a row is compared with what was saved
 		title, note = guests.HideContacts(title), guests.HideContacts(note)
-		r.warn("Settle has left phone numbers and email addresses out of this offer, because every member can read it.")
+		r.warn("Settle has left phone numbers and email addresses out of this offer, because leads at every trust can read it.")
 	}
 	awaited, waits := r.o.awaited[r.who(volunteer, org)]
 	if waits {
@@ -162,7 +162,7 @@ func (r *offerReader) offer() imports.ImportOffer {
 	return imports.ImportOffer{Facts: f, Title: title, Note: note, Awaited: awaited}
 }
 
-const useDirectory = "“%s” is confidential help, but every member can see a match. " +
+const useDirectory = "“%s” is confidential help, but a match is stored on every lead’s computer. " +
 	"Add it to the Directory so that people can get in touch themselves."
 
 // kindWords maps keywords to kinds of offer, in addition to the kinds' names and labels.
@@ -261,7 +261,7 @@ func (r *offerReader) kind() core.OfferKind {
 		return core.OfferTour
 	}
 	if namesOtherHelp(s) {
-		r.warn("Settle has recorded “%s” as “%s”. Every member can read the title of an offer.", s, core.OfferOther.Label())
+		r.warn("Settle has recorded “%s” as “%s”. Leads at every trust can read the title of an offer.", s, core.OfferOther.Label())
 		return core.OfferOther
 	}
 	var names []string

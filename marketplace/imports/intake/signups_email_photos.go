@@ -22,7 +22,7 @@ import (
 // passport. Every attachment that is left out is named.
 
 // PhotoWarning is for whoever chooses the photos.
-const PhotoWarning = "Only keep photos of the room or home, because every member can see them. Settle removes their location data."
+const PhotoWarning = "Only keep photos of the room or home, because leads at every trust can see them. Settle removes their location data."
 
 // maxOpenedAttachments limits the attachments that are decoded for one offer, because each can take seconds.
 const maxOpenedAttachments = 3 * core.MaxPhotos

@@ -13,7 +13,7 @@ import (
 )
 
 // Why is the reason to remove them.
-const Why = "Every member can read a listing, so it should not give an address, contact details or a way to get in."
+const Why = "Leads at every trust can read a listing, so it should not give an address, contact details or a way to get in."
 
 // CopiesRemain is what [Remove] cannot do.
 const CopiesRemain = "Earlier text stays on other computers, so any code or password in it should be changed."

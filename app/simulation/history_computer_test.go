@@ -39,7 +39,7 @@ func (h *story) setUp() {
 
 	h.node, h.named = h.install("Node"), h.oneIn(2)
 	h.note("the node manages calendars: %t", h.named)
-	h.admit(c, h.node, members.InvitePerson{Name: "Node", Org: f.Org, Roles: core.RoleVolunteer})
+	h.admit(c, h.node, members.InvitePerson{Name: "Node", Org: f.Org, Roles: core.RoleAlwaysOn})
 	member := func(name string, role core.Roles) *installation {
 		desk := h.install(name)
 		h.admit(c, desk, members.InvitePerson{Name: name, Org: f.Org, Roles: role})
@@ -150,7 +150,7 @@ func (h *story) catchUp() {
 	for range 8 {
 		quiet := true
 		for _, c := range order {
-			if !done[c] || h.digest(c) != h.digest(h.node) || h.missesParts(c) {
+			if !done[c] || !h.isUpToDate(c, h.node) || h.missesParts(c) {
 				done[c], quiet = h.call(c, h.node), false
 			}
 		}

@@ -62,7 +62,7 @@ func (h *story) deliverLateFiles() {
 	clear(h.drive.late)
 }
 
-// shareByFolder lets a desktop and the node take turns, through faults at first, until they hold the same.
+// shareByFolder lets a desktop and the node take turns, through faults at first, until both are up to date.
 func (h *story) shareByFolder(c *installation) bool {
 	h.deliverLateFiles()
 	if h.node.open == nil { // its file is damaged
@@ -73,7 +73,7 @@ func (h *story) shareByFolder(c *installation) bool {
 		h.drive.reliable = turn > 0
 		h.visit(c)
 		h.visit(h.node)
-		if h.digest(c) == h.digest(h.node) && !h.missesParts(c) {
+		if h.isUpToDate(c, h.node) && !h.missesParts(c) {
 			h.note("%s shares through the folder", c.name)
 			shared := must(replication.CurrentStatus(h.Context(), h.store(c)))(h).Waits() == 0
 			for _, f := range h.facts {

@@ -17,6 +17,7 @@ import (
 	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/marketplace/sqlite/db"
+	"settle.example/settle/marketplace/sqlite/storetest"
 	"settle.example/settle/sync/oplog"
 )
 
@@ -205,7 +206,8 @@ func (h *story) diverge(c *installation) {
 	if c == h.node {
 		c = oneOf(h, h.leads)
 	}
-	colleague, copied, passedOn := oneOf(h, h.others(c)), len(h.facts), !h.oneIn(3)
+	colleague := oneOf(h, slices.DeleteFunc(h.others(c), h.isPartial)) // a host passes nothing on
+	copied, passedOn := len(h.facts), !h.oneIn(3)
 	var lost []*fact
 	h.writeTwoHistories(c, colleague, func() {
 		h.act(c)
@@ -344,10 +346,15 @@ func (h *story) upgrade(c *installation) {
 	h.do(lead, bookings.UndoDeparture{Booking: booking})
 	h.note("%s undoes the departure of %s, and %s has an old version", lead.name, g.name, keeper.name)
 
+	receive := func() (sqlite.Appended, error) { return h.store(keeper).Append(h.Context(), h.runs(lead)...) }
+	if h.isPartial(keeper) {
+		answer := storetest.AnswerTo(h, keeper.open, h.store(lead))
+		receive = func() (sqlite.Appended, error) { return h.store(keeper).TakeExcerpt(h.Context(), answer.Excerpt) }
+	}
 	h.shut(keeper)
 	keys, aside := filepath.Join(keeper.dir, "keys"), filepath.Join(h.TempDir(), "keys")
 	h.ok(os.Rename(keys, aside))
-	must(h.store(keeper).Append(h.Context(), h.runs(lead)...))(h)
+	must(receive())(h)
 	h.shut(keeper)
 	h.ok(os.Rename(aside, keys))
 

@@ -12,6 +12,7 @@ import (
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/safety"
+	"settle.example/settle/sync/excerpt"
 	"settle.example/settle/sync/oplog"
 )
 
@@ -209,15 +210,22 @@ func (h *story) describe() {
 	}
 }
 
-// verify checks the files themselves. All must hold the same private parts, so what one has erased, none only hides.
+// verify checks the files themselves. Full computers must hold the same private parts, and hosts' no others, so what one
+// has erased, none only hides.
 func (h *story) verify() {
 	want := h.privateParts(h.node)
 	for _, c := range h.everyone() {
 		if problems := must(h.store(c).Verify(h.Context(), nil))(h).Problems; len(problems) > 0 {
 			h.Errorf("%s: %v", c.name, problems)
 		}
-		if got := h.privateParts(c); len(got) != len(want) {
+		got := h.privateParts(c)
+		if !h.isPartial(c) && len(got) != len(want) {
 			h.Errorf("%s holds %d private parts, and the node %d", c.name, len(got), len(want))
+		}
+		for _, at := range got {
+			if !slices.Contains(want, at) && !h.isNodeAddress(h.node, at) {
+				h.Errorf("%s holds the private part of %v, and the node does not", c.name, at)
+			}
 		}
 	}
 }
@@ -235,6 +243,17 @@ func (h *story) runs(c *installation) (all []*oplog.Run) {
 }
 
 func (h *story) privateParts(c *installation) (all []oplog.Place) {
+	if h.isPartial(c) {
+		var held excerpt.List
+		h.ok(h.store(c).FillList(h.Context(), &held))
+		for at := range excerpt.Items(held.Loose) {
+			if part, _, err := h.store(c).Part(h.Context(), at); err != nil {
+				h.Fatal(err)
+			} else if len(part) > 0 {
+				all = append(all, at)
+			}
+		}
+	}
 	for _, run := range h.runs(c) {
 		for i, record := range run.Records {
 			if len(record.Private) > 0 {

@@ -189,7 +189,7 @@ func (y *year) newDesk(who members.InvitePerson) {
 func (y *year) newNode(host string) {
 	n := y.newComputer("node")
 	n.host = host
-	made, err := y.store(y.registrar).Invite(y.Context(), members.InvitePerson{Name: n.name, Org: "RA2", Roles: core.RoleVolunteer})
+	made, err := y.store(y.registrar).Invite(y.Context(), members.InvitePerson{Name: n.name, Org: "RA2", Roles: core.RoleAlwaysOn})
 	y.ok(err)
 	i, file := replication.Invitation{Invitation: made}, y.TempDir()+"/first.bundle"
 	_, err = replication.Export(y.Context(), y.store(y.registrar), file, replication.Exporting{For: &i})

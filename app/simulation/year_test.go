@@ -3,6 +3,7 @@
 package simulation_test
 
 import (
+	"bytes"
 	"flag"
 	"fmt"
 	"math/rand/v2"
@@ -20,6 +21,8 @@ import (
 	"settle.example/settle/marketplace/markettest"
 	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/sqlite"
+	"settle.example/settle/marketplace/sqlite/storetest"
+	"settle.example/settle/sync/excerpt"
 	"settle.example/settle/sync/gossip/memnet"
 	"settle.example/settle/sync/oplog"
 	"settle.example/settle/sync/replica"
@@ -177,10 +180,10 @@ func (y *year) found(desks, nodes int) {
 	for range nodes {
 		y.newNode(y.newHost())
 	}
-	y.mustRead(c, command.TaskSecondRegistrar)
 	for range desks {
 		y.newDesk(y.colleague())
 	}
+	y.mustRead(c, command.TaskSecondRegistrar)
 }
 
 // inviteHosts invites many at once. Then each joins.
@@ -212,7 +215,7 @@ func (y *year) check() {
 		}
 	}
 	for _, c := range append(everybody, y.nodes...) {
-		if y.digest(c) != y.digest(y.nodes[0]) {
+		if !y.isUpToDate(c, y.nodes[0]) {
 			y.Errorf("%s holds something else than the first node", c.name)
 		}
 		if report, err := y.store(c).Verify(y.Context(), nil); err != nil || len(report.Problems) > 0 {
@@ -252,6 +255,43 @@ func (y *year) digest(c *installation) string {
 	d, err := y.store(c).Digest(y.Context())
 	y.ok(err)
 	return d
+}
+
+func (y *year) isPartial(c *installation) bool {
+	is, err := y.store(c).IsPartial(y.Context())
+	y.ok(err)
+	return is
+}
+
+// isUpToDate reports whether a computer holds what a node does, or exactly its owner's records if that is a host.
+func (y *year) isUpToDate(c, node *installation) bool {
+	admission, err := y.store(node).Admission(y.Context(), oplog.DeviceID(y.store(c).Device()))
+	y.ok(err)
+	if admission != sqlite.AdmissionPartial {
+		return y.digest(c) == y.digest(node)
+	}
+	if !y.isPartial(c) {
+		return false
+	}
+	answer := storetest.AnswerTo(y, y.store(c), y.store(node))
+	for at, item := range excerpt.Items(answer.Excerpt.Logs) {
+		if item.Drop && !y.isNodeAddress(node, at) {
+			return false
+		}
+	}
+	return answer.Excerpt.Complete && answer.Lacks+len(answer.Ranges) == 0
+}
+
+// isNodeAddress is true of an entry that a host keeps even if its author has withdrawn it, as after a wrong date. A node
+// may not take away system entries about full computers.
+func (y *year) isNodeAddress(node *installation, at oplog.Place) (is bool) {
+	y.ok(y.store(node).Runs(y.Context(), oplog.Range{Device: at.Device, From: 1, To: at.Seq}, func(run *oplog.Run) error {
+		if run.First <= at.Seq && at.Seq <= run.Last() { // it may be part of a fork's proof
+			is = bytes.Contains(run.Records[at.Seq-run.First].Body, []byte(core.NodePlaced{}.Kind()))
+		}
+		return nil
+	}))
+	return is
 }
 
 // mustRead is a task of that kind among today's.

@@ -153,11 +153,12 @@ join() { # join MACHINE PERSON ROLES
   take_up "$1" "$1" "${org[${1:0:1}]}" "$2" "$3"
   start "$1"
 }
-join a2 'Perpetua Vanterpool' host
+# This trial is about links, so the hosts also have a role that keeps their computers full.
+join a2 'Perpetua Vanterpool' host,always-on
 join b1 'Ottoline Brackwater' lead,host
-join b2 'Isambard Crumpsall' host
+join b2 'Isambard Crumpsall' host,always-on
 join c1 'Thessaly Ormerod' lead,host
-join c2 'Lysander Pettigrove' host,volunteer
+join c2 'Lysander Pettigrove' host,volunteer,always-on
 until_true 60 'all six are in step' same "${machines[@]}"
 [ -z "$(in_ns a2 ss -Hltn)" ] || fail 'a2 has opened a port'
 

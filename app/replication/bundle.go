@@ -55,6 +55,10 @@ var (
 		"If you still have access, give the sender a transfer file from this computer, then ask for a new file. "+
 		"If you are still joining, you need the transfer file "+
 		"that was made for your invitation. If there is none, ask for a new invitation with its own transfer file.")
+	errNotForHost = core.Errorf(core.NotAllowed, "This transfer file cannot be opened on this computer. "+
+		"You can only import files from a recruitment lead or someone else who runs the scheme, not from another host or volunteer. "+
+		"If it came from a lead, give them a transfer file from this computer, then ask for a new file. "+
+		"If that does not work, ask your Settle registrar (who manages access) whether this computer has been removed.")
 	errForeign = core.Errorf(core.Refused, "This transfer file belongs to a different Settle system. "+
 		"Nothing has been imported.")
 	errNewer = core.Errorf(core.Invalid, "This transfer file was saved in a newer version of Settle. "+

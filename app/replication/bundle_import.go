@@ -122,6 +122,11 @@ func withBundle(ctx context.Context, store *sqlite.Store, file string, keys []id
 	}
 	defer func() { _ = in.Close() }() // it is only read
 	r, err := decryptBundle(invite.RecordsIn(in), keys)
+	if errors.Is(err, identity.ErrNotForYou) {
+		if self, _ := store.Admission(ctx, oplog.DeviceID(store.Device())); self == sqlite.AdmissionPartial {
+			return errNotForHost
+		}
+	}
 	if err != nil {
 		return decryptError(err, false)
 	}

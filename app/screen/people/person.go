@@ -134,10 +134,14 @@ func (m *memberList) computer(r query.MemberRow, c query.ComputerRow, then func(
 func (m *memberList) change(r query.MemberRow) {
 	org, held := m.orgs(r.Person.Org), newRoleGroup(r.Person.Roles)
 	atOnce := xwidget.NewCheckBox("Apply this change immediately", nil)
+	body := "Changing their roles will not affect the work they have already done."
+	if !r.Person.Roles.Has(core.FullRoles) {
+		body += " With any role except host or volunteer, their computer will get every booking, including those of their former guests."
+	}
 	var change members.ChangeRoles
 	ui.ActForm{
 		Title: nameOf(r), Verb: "Save", Cancel: "Cancel", Toast: nameOf(r) + "’s roles have been saved.",
-		Body: "Changing their roles will not affect the work they have already done.",
+		Body: body,
 		Box:  xwidget.WideBox(look.Space16),
 		Content: []fyne.CanvasObject{xwidget.Columns(2, 400, look.Space24,
 			xwidget.NewField("Roles", "", held).WithKey("roles"),

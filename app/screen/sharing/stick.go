@@ -22,7 +22,8 @@ func (s *screen) stick() fyne.CanvasObject {
 	s.result.Hide()
 	return xwidget.NewTitledCard("Share by transfer file", xwidget.VBox(look.Space16,
 		xwidget.NewText(xwidget.Body, "Save a transfer file and send it by email, on Teams or on a USB stick. "+
-			"Ask the other person to import it and send one back. Only members’ computers can open these files."),
+			"Ask the other person to import it and send one back. Only members’ computers can open these files. "+
+			"Hosts and volunteers must swap them with a recruitment lead or coordinator, not with each other."),
 		s.result,
 		xwidget.Flow(look.Space16, xwidget.NewIconButton(xwidget.Secondary, look.IconDownload, "Save a transfer file", s.export),
 			xwidget.NewIconButton(xwidget.Secondary, look.IconUpload, "Import a transfer file", s.choose))))

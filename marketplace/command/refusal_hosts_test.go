@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"settle.example/settle/marketplace/amend"
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/core"
@@ -390,6 +391,14 @@ var volunteerRefusals = refusals{
 		asBuddy(s)
 		yes := yes(s)
 		s.No(s.Driver, volunteers.NoteWishToMove{Pairing: yes.Pairing}).Do(s.Driver, yes).Again()
+	},
+	"your colleague’s details have been erased": func(s *fixture.Refusal) {
+		asBuddy(s)
+		guest := s.Lead.Arrival()
+		pairing := s.Lead.Ask(s.OfferID, guest)
+		s.Do(s.Driver, volunteers.AnswerPairing{Pairing: pairing, Accept: true}).Do(s.Lead, amend.EraseSubject{Subject: guest})
+		s.No(s.Driver, volunteers.NoteWishToMove{Pairing: pairing})
+		holds(s, s.Arrival(guest).Lead() == s.Lead.Person)
 	},
 	"also your colleague’s host": func(s *fixture.Refusal) {
 		asBuddy(s)

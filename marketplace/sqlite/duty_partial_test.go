@@ -15,10 +15,10 @@ import (
 // Someone who has just been given a full role still has a partial copy.
 func TestAPartialComputerDoesNoLeadsDuties(t *testing.T) {
 	k := storetest.NewKeptAway(t, core.RoleHost)
-	sqlite.SkipDuties(k.Hana)
-	storetest.Do(t, k.Coordinator, members.ChangeRoles{Person: k.Person(k.Hana), Org: "RXX", Roles: core.RoleHost | core.RoleCoordinator})
-	storetest.Carry(t, k.Coordinator, k.Hana)
 	own := partialOf(t, k.Hana)
+	storetest.Do(t, k.Coordinator, members.ChangeRoles{Person: k.Person(k.Hana), Org: "RXX", Roles: core.RoleHost | core.RoleCoordinator})
+	storetest.Carry(t, k.Coordinator, own)
+	expect.Equal(t, storetest.Must(own.Me(t.Context())).Roles.Has(core.RoleCoordinator), true)
 	expect.NoError(t, sqlite.DoAllMemberDuties(t.Context(), own))
 	before := ownLogLength(t, own)
 	expect.NoError(t, sqlite.AsDuty(t.Context(), own, arrivals.RecordArrival{

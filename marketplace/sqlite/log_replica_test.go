@@ -321,7 +321,7 @@ func TestAdmit(t *testing.T) {
 	if after, err := s.Heads(ctx); err != nil || len(after) != len(before)+1 {
 		t.Errorf("%d logs after %d (%v)", len(after), len(before), err)
 	}
-	if all, err := s.Standings(ctx); err != nil || all[proof.Device] != sqlite.AdmissionMember {
+	if all, err := s.Standings(ctx); err != nil || all[proof.Device] != sqlite.AdmissionPartial {
 		t.Errorf("the standings are %v (%v)", all, err)
 	}
 }

@@ -57,7 +57,7 @@ func TestASecondRegistrarIsAskedForAndCanActAtOnce(t *testing.T) {
 func TestWhatALostRegistrarDidIsDoneAgain(t *testing.T) {
 	founder, c := storetest.Found(t)
 	lost := storetest.Invite(t, founder, c, t.TempDir(), "Reg Lost", "RA2", core.RoleRegistrar)
-	witness := storetest.Invite(t, founder, c, t.TempDir(), "Wit Ness", "RA2", core.RoleHost)
+	witness := storetest.Invite(t, founder, c, t.TempDir(), "Wit Ness", "RA2", core.RoleLead)
 	leaver := storetest.Invite(t, founder, c, t.TempDir(), "Lee Ver", "RA2", core.RoleHost)
 	storetest.ExchangeAll(t, founder, lost, witness, leaver)
 	c.Time = c.Time.Add(time.Hour)
@@ -65,7 +65,7 @@ func TestWhatALostRegistrarDidIsDoneAgain(t *testing.T) {
 	storetest.Exchange(t, lost, lead)
 	storetest.AddArrival(t, lead, c, "RA2")
 	storetest.Do(t, lead, rooms.AddHome{LodgerLimit: 1, Address: "1 Mill Lane"})
-	storetest.Do(t, lost, members.ChangeRoles{Person: storetest.PersonAt(t, witness), Org: "RA2", Roles: core.RoleVolunteer})
+	storetest.Do(t, lost, members.ChangeRoles{Person: storetest.PersonAt(t, witness), Org: "RA2", Roles: core.RoleLead | core.RoleVolunteer})
 	storetest.Do(t, lost, members.RevokeDevice{Device: leaver.Device()})
 	storetest.ExchangeAll(t, lost, lead, witness)
 	c.Time = c.Time.Add(time.Hour)

@@ -54,12 +54,13 @@ var shownTo = map[string][]privateThing{
 }
 
 // notQueries are the store's methods that show no records: they write, or carry entries between computers.
-var notQueries = strings.Fields(`Abandon Addresses Admission Admit Append BeforeLetters Blob Close Cuts Device Digest Dir Do Flush Fork ForkProof
+var notQueries = strings.Fields(`Abandon Addresses Admission AdmissionBy Admit Append BeforeLetters Blob Close Cuts Device Digest Dir Do Flush Fork ForkProof
 	FormerKeys FreeSpace GiveWay GuardianSecrets HashAt Heads HeldBlobs Identity Invite InviteMany JoinAgain KeepTry Landmarks Length Lock AwaitLock Misplaced
 	MissingBlobs MovedSince NoteCall NoteClock NoteHolders NoteNodeHolders PhotosNotAt Kept CaughtUp NeedsInvitation
 	NoteReceipts NoteRemoved NoteSilent NoteVersion Owed OwnPhotos Part Proof Protection PutBlob PutPart
 	PutPhoto ReadRuns Rebuild RecentRemovals Recipients Recover RecoverFrom Redate Refused Reissue Renew RenewalDue Ripen Runs SaveAddresses SetPassphrase
 	SetSetting Setting SkipFlushes Standings Subscribe Used Vector Verify WrittenAgain FailedDuty Health Repair
+	AnswerFor FillList NoteList RecipientOf TakeExcerpt
 	Decrypted DoUnguarded Dump Project NoteBackup NoteAhead BackupPlanChanged
 	BackUpUnencrypted CheckBackup Recovery LockRecovery UnlockRecovery ReleaseRecovery`)
 
@@ -307,7 +308,7 @@ func TestARemovedComputerStaysClosedUntilItIsLetBackIn(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			founder, clock := storetest.Found(t)
-			colleague := storetest.Invite(t, founder, clock, t.TempDir(), "Cal Colleague", "RA2", core.RoleHost)
+			colleague := storetest.Invite(t, founder, clock, t.TempDir(), "Cal Colleague", "RA2", core.RoleLead)
 			lead := storetest.Invite(t, founder, clock, t.TempDir(), "Lea Lead", "RA2", core.RoleLead)
 			storetest.ExchangeAll(t, founder, colleague, lead)
 			unshared := storetest.AddArrival(t, lead, clock, "RA2")

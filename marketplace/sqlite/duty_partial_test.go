@@ -5,6 +5,7 @@ import (
 
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/sqlite"
@@ -17,8 +18,11 @@ func TestAPartialComputerDoesNoLeadsDuties(t *testing.T) {
 	k := storetest.NewKeptAway(t, core.RoleHost)
 	own := partialOf(t, k.Hana)
 	storetest.Do(t, k.Coordinator, members.ChangeRoles{Person: k.Person(k.Hana), Org: "RXX", Roles: core.RoleHost | core.RoleCoordinator})
-	storetest.Carry(t, k.Coordinator, own)
-	expect.Equal(t, storetest.Must(own.Me(t.Context())).Roles.Has(core.RoleCoordinator), true)
+	storetest.Visit(t, own, k.Coordinator)
+	expect.NoError(t, own.WithView(t.Context(), func(v command.View) error {
+		expect.Equal(t, v.System().Persons[k.Person(k.Hana)].Roles.Has(core.RoleCoordinator), true)
+		return nil
+	}))
 	expect.NoError(t, sqlite.DoAllMemberDuties(t.Context(), own))
 	before := ownLogLength(t, own)
 	expect.NoError(t, sqlite.AsDuty(t.Context(), own, arrivals.RecordArrival{

@@ -60,7 +60,7 @@ var notQueries = strings.Fields(`Abandon Addresses Admission AdmissionBy Admit A
 	NoteReceipts NoteRemoved NoteSilent NoteVersion Owed OwnPhotos Part Proof Protection PutBlob PutPart
 	PutPhoto ReadRuns Rebuild RecentRemovals Recipients Recover RecoverFrom Redate Refused Reissue Renew RenewalDue Ripen Runs SaveAddresses SetPassphrase
 	SetSetting Setting SkipFlushes Standings Subscribe Used Vector Verify WrittenAgain FailedDuty Health Repair
-	AnswerFor FillList NoteList RecipientOf TakeExcerpt
+	AnswerFor FillList Holdings IsOnlyFull IsPartial Listed NoteList RecipientOf Revision TakeExcerpt
 	Decrypted DoUnguarded Dump Project NoteBackup NoteAhead BackupPlanChanged
 	BackUpUnencrypted CheckBackup Recovery LockRecovery UnlockRecovery ReleaseRecovery`)
 

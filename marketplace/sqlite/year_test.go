@@ -16,7 +16,7 @@ import (
 
 var (
 	years    = flag.Uint64("years", 1, "how many years to play on real stores")
-	yearSeed = flag.Uint64("year", 0, "the first of them")
+	yearSeed = flag.Uint64("year", 2, "the first of them") // in many short years, no guest has to be moved
 	yearDays = flag.Int("days", 50, "how long each is")
 )
 

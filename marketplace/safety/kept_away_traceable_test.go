@@ -112,9 +112,9 @@ func (w *world) book(host *computer, room, guest core.ID, nights core.Range) cor
 	return id
 }
 
-func (w *world) stop()         { w.Do(w.lea, safety.StopPlacements{Subject: w.hana.Person}) }
-func (w *world) leave()        { w.Do(w.lea, bookings.MarkLeft{Booking: w.first, On: w.today()}) }
-func (w *world) move() { w.book(w.lea, w.noras, w.ada, w.rest()) }
+func (w *world) stop()  { w.Do(w.lea, safety.StopPlacements{Subject: w.hana.Person}) }
+func (w *world) leave() { w.Do(w.lea, bookings.MarkLeft{Booking: w.first, On: w.today()}) }
+func (w *world) move()  { w.book(w.lea, w.noras, w.ada, w.rest()) }
 
 func (w *world) tasks(c *computer, kind core.TaskKind) []command.Task {
 	return must(c.Agenda(w.T.Context(), today.Query{Kind: kind, Every: true, Limit: 100})).Tasks

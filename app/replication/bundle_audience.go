@@ -5,6 +5,7 @@ import (
 	"context"
 	"io"
 
+	"settle.example/settle/app/replication/folder"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/sync/identity"
@@ -83,10 +84,6 @@ func checkCount(to sqlite.Recipients) error {
 	return nil
 }
 
-// maxUnasked is how many partial computers a scheme can have before a file only serves those that have sent one here. The
-// rest use the network, and would each add their whole copy.
-const maxUnasked = 50
-
 // begin plans the file's main bundle, and returns where to write it.
 func (to audience) begin(ctx context.Context, store *sqlite.Store, out io.Writer, o Exporting) (e *exporter, _ io.WriteCloser, err error) {
 	e = &exporter{ctx: ctx, store: store, o: o, isPartial: to.members[oplog.DeviceID(store.Device())] == sqlite.AdmissionPartial}
@@ -103,7 +100,7 @@ func (to audience) begin(ctx context.Context, store *sqlite.Store, out io.Writer
 		return nil, nil, err
 	}
 	encrypted, err := encryptParts(out, to.Recipients, func(reader oplog.DeviceID) ([]byte, error) {
-		if len(to.Partial) > maxUnasked && !listed[reader] {
+		if !folder.Serves(len(to.Partial), listed[reader]) {
 			return nil, nil
 		}
 		return paddedEnvelope(ctx, store, reader, o)

@@ -1,9 +1,11 @@
 package folder
 
 import (
+	"bytes"
 	"crypto/sha256"
 	"errors"
 	"fmt"
+	"maps"
 	"math/bits"
 	"slices"
 	"time"
@@ -23,6 +25,13 @@ func PaddedEnvelope(size int) int {
 	return max(least, 1<<bits.Len(uint(size-1)))
 }
 
+// Serves reports whether a file has an envelope for one of a scheme's partial computers. In a large scheme she must have
+// sent a list here. The rest use the network, and would each add their whole copy.
+func Serves(partialComputers int, hasSentList bool) bool {
+	const smallScheme = 50
+	return hasSentList || partialComputers <= smallScheme
+}
+
 // maxAnswered bounds the envelopes of one file, in bytes. The next file has the rest.
 const maxAnswered = maxFile / 4
 
@@ -38,6 +47,33 @@ func (p *pass) askerFiles() []*file {
 	return slices.DeleteFunc(p.memberFiles(), func(f *file) bool { return !p.here.isPartial(f.Header.From) || !p.here.isFull(p.here.From) })
 }
 
+// asker is a partial computer that may need an envelope.
+type asker struct {
+	device oplog.DeviceID
+	file   *file // nil if she has none in the folder
+}
+
+// askers returns those that wrote last first. A host who seldom opens Settle has no file, but must find her request waiting.
+func (p *pass) askers() (all []asker) {
+	if !p.here.isFull(p.here.From) {
+		return nil
+	}
+	files, absent := p.askerFiles(), maps.Clone(p.here.members)
+	maps.DeleteFunc(absent, func(id oplog.DeviceID, _ sqlite.Admission) bool { return !p.here.isPartial(id) })
+	partial := len(absent)
+	slices.SortStableFunc(files, func(a, b *file) int { return b.Seen.Compare(a.Seen) })
+	for _, f := range files {
+		all = append(all, asker{f.Header.From, f})
+		delete(absent, f.Header.From)
+	}
+	for _, device := range slices.SortedFunc(maps.Keys(absent), func(a, b oplog.DeviceID) int { return bytes.Compare(a[:], b[:]) }) {
+		if Serves(partial, p.here.listed[device]) {
+			all = append(all, asker{device: device})
+		}
+	}
+	return all
+}
+
 // isOnlySource reports whether this is the only full computer, and has read what the others wrote.
 func (p *pass) isOnlySource() bool {
 	return p.here.marks.IsOnlyFull && p.unread == 0 && slices.ContainsFunc(p.askerFiles(), p.holdsAllOf)
@@ -45,28 +81,29 @@ func (p *pass) isOnlySource() bool {
 
 // question changes whenever an answer may have, so that an idle pass works none out. It is zero if nobody asks.
 func (p *pass) question() oplog.Hash {
-	askers := p.askerFiles()
+	askers := p.askers()
 	if len(askers) == 0 {
 		return oplog.Hash{}
 	}
 	text := fmt.Append(nil, p.here.progress, p.here.Shown)
-	for _, f := range askers {
-		text = append(text, f.Name...)
+	for _, a := range askers {
+		if a.file != nil {
+			text = append(text, a.file.Name...)
+		}
 	}
 	return sha256.Sum256(text)
 }
 
-// answers serves the computers that wrote last first. One that lacks nothing is answered too: that tells her that she has
-// the news, and after a rollback that she must not publish.
+// answers includes a computer that lacks nothing, if it has a file. That tells her that she has the news, and after a
+// rollback that she must not publish.
 func (p *pass) answers() (all []answer, _ error) {
-	askers, size := p.askerFiles(), 0
+	size := 0
 	p.Unanswered = false
-	slices.SortStableFunc(askers, func(a, b *file) int { return b.Seen.Compare(a.Seen) })
-	for _, f := range askers {
-		if f.Header.Version < p.here.Version || size > maxAnswered {
+	for _, to := range p.askers() {
+		if to.file != nil && to.file.Header.Version < p.here.Version || size > maxAnswered {
 			continue
 		}
-		a, plain, err := p.transfer.Answer(p.ctx, f.Header.From, p.at.UTC().Truncate(time.Second))
+		a, plain, err := p.transfer.Answer(p.ctx, to.device, p.at.UTC().Truncate(time.Second))
 		switch {
 		case errors.Is(err, sqlite.ErrNoSource): // it is still catching up
 			return nil, nil
@@ -74,8 +111,8 @@ func (p *pass) answers() (all []answer, _ error) {
 			p.Unanswered = true
 		case err != nil:
 			return nil, err
-		default:
-			all, size = append(all, answer{a, f.Header.From, plain}), size+len(plain)
+		case to.file != nil || len(a.News) > 0:
+			all, size = append(all, answer{a, to.device, plain}), size+len(plain)
 		}
 	}
 	return all, nil

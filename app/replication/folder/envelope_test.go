@@ -70,6 +70,17 @@ func TestAHostHearsOfARequestWithoutWriting(t *testing.T) {
 	expect.Equal(t, tom.stateOf(booking), core.StateAccepted)
 }
 
+func TestARequestWaitsForAHostWhoseFileHasGone(t *testing.T) {
+	w, _, tom, hana := newScheme(t)
+	room := hana.listRoom()
+	w.rest(w.all...)
+	clear(w.cloud)
+	w.round(tom)
+	booking := tom.request(room, 0)
+	w.round(tom, hana)
+	expect.Equal(t, hana.stateOf(booking), core.StateRequested)
+}
+
 func TestAHostWithWholeLogsUploadsWhatOnlySheHasAndDropsTheRest(t *testing.T) {
 	w, sue := newWorld(t)
 	tom := sue.admit("Tom", core.RoleLead).use()
@@ -110,11 +121,11 @@ func TestAHostsEarlierVersionGetsNothingUntilItIsUpgraded(t *testing.T) {
 func TestAnAnswerFromAnotherAbsenteeDoesNotEndAHostsWarning(t *testing.T) {
 	w, sue, tom, hana := newScheme(t)
 	una := sue.admit("Una", core.RoleLead).use()
-	room := hana.listRoom()
+	hana.listRoom()
 	w.rest(w.all...)
 	w.wait(40 * day)
 	w.rest(sue, una)
-	sue.request(room, 0)
+	sue.addGuest() // which is no news to Hana, so she has no envelope from Sue
 	w.rest(sue, una)
 
 	w.converge(tom, hana)

@@ -433,7 +433,11 @@ func TestReturningAfter40Days(t *testing.T) {
 		w.rest(sue, tom)
 		expect.Len(t, w.names(), 2, "the absent computer's files go")
 		hana.sync()
-		expect.NotEqual(t, hana.standing().Warning(), "", "the files are new, but do not have what she lacks")
+		if hana.isPartial() {
+			expect.Equal(t, hana.stateOf(booking), sue.stateOf(booking), "her envelope was waiting")
+		} else {
+			expect.NotEqual(t, hana.standing().Warning(), "", "the files are new, but do not have what she lacks")
+		}
 		w.converge(hana, sue) // and Tom is now away
 		expect.Equal(t, hana.standing().Warning(), "")
 		expect.Equal(t, hana.stateOf(booking), sue.stateOf(booking))

@@ -19,6 +19,7 @@ type standing struct {
 	Header  // as an empty file would have it now
 	key     *identity.Device
 	members map[oplog.DeviceID]sqlite.Admission
+	listed  map[oplog.DeviceID]bool // the computers whose lists are here
 	marks   computer.Landmarks
 	locked  bool // it has been removed, and has nothing more to say
 
@@ -35,6 +36,9 @@ func (f *Folder) standing(ctx context.Context) (s standing, err error) {
 	}
 	// Members come first. If they change during any later step, the epoch shows it.
 	if s.members, err = f.store.Standings(ctx); err != nil {
+		return s, err
+	}
+	if s.listed, err = f.store.Listed(ctx); err != nil {
 		return s, err
 	}
 	if s.marks, err = f.store.Landmarks(ctx); err != nil {

@@ -20,7 +20,7 @@ type RentStated struct {
 type EarlierNights struct {
 	Guest  ID     `cbor:"1,keyasint"`
 	Nights int    `cbor:"2,keyasint,omitzero"`  // that count towards those that the trust pays for
-	From   Date   `cbor:"3,keyasint,omitzero"`  // the night whose default applies to them, if that is before the stay
+	From   Date   `cbor:"3,keyasint,omitzero"`  // their first night, if it had another default than the stay's
 	Org    string `cbor:"4,keyasint,omitempty"` // their trust on that night
 
 	Carried   PaymentTerms `cbor:"5,keyasint,omitzero"` // what is left of the terms in a [TermsCarried]

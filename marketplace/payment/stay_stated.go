@@ -30,6 +30,10 @@ func (s Stay) earlierOf(g *sharer) core.EarlierNights {
 	if earlier.Guest, earlier.CarriedAt = g.id, s.carriedAt(g.id); g.carried {
 		earlier.Carried = g.terms
 	}
+	// The date of another stay is only her business if it brings another default.
+	if defaultFor(s.facts, earlier.Org, earlier.From).Terms == defaultFor(s.facts, s.org, s.nights.From).Terms {
+		earlier.From, earlier.Org = 0, ""
+	}
 	return earlier
 }
 

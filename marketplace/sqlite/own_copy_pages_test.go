@@ -113,6 +113,11 @@ func TestAStoppedHostIsNotPromisedNightsThatAnotherStayHasUsed(t *testing.T) {
 	k.Dates = core.Range{From: k.Dates.From - 3, To: k.Dates.From}
 	k.Book(k.NewHost, k.NewRoom)
 	expect.Contains(t, recordedRentOnBoth(t, k.Hana, k.WithHana), "for 11 nights")
+	for _, e := range storetest.Must(sqlite.OwnEntries(t.Context(), k.Hana)) {
+		if stated, ok := e.Fact.(*core.RentStated); ok && len(stated.Guests) > 0 {
+			expect.Equal(t, stated.Guests[0], core.EarlierNights{Guest: k.Guest, Nights: 3}, "no date of the other stay")
+		}
+	}
 }
 
 func TestAHostHearsThatAnotherStayHasChangedHerPaidNights(t *testing.T) {

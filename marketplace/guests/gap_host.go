@@ -14,6 +14,9 @@ func ProblemForHost(guest *core.Arrival, bed command.PlannedBed, now core.Instan
 	alone.Arranged = slices.DeleteFunc(slices.Clone(guest.Arranged), func(x core.Arrangement) bool { return x.Gap != core.GapAstray })
 	p := Plan{Arrival: &alone, Beds: []command.PlannedBed{bed}, BedNeed: BedNeed{Wanted: bed.Dates}}
 	for _, g := range p.During(core.Span{From: now}) {
+		if g.Kind == core.GapBed { // after her nights, it depends on a landing that she may no longer be told
+			g.Shows.Until = core.StartOf(g.Nights.To)
+		}
 		if g.About == bed.Booking && g.Shows.Has(now) {
 			return g
 		}

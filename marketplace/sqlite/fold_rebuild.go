@@ -16,36 +16,39 @@ import (
 // connection writes. It also recomputes each aggregate's kind and each entry's record, which an older version could not
 // know for newer kinds of entries.
 func (s *Store) Rebuild(ctx context.Context) error {
-	return s.write(ctx, func(t *tx) error {
-		if err := clearProjections(ctx, t); err != nil {
+	return s.write(ctx, func(t *tx) error { return t.rebuild(ctx) })
+}
+
+// rebuild must come before the transaction changes any entry.
+func (t *tx) rebuild(ctx context.Context) error {
+	if err := clearProjections(ctx, t); err != nil {
+		return err
+	}
+	if err := t.foldSystem(ctx, true); err != nil {
+		return err
+	}
+	ofSystem, err := entriesWhere(ctx, t, "aggregate IN (SELECT id FROM aggregate WHERE kind = {aggregate: system} AND born)")
+	if err = errors.Join(err, t.mentionAll(ofSystem)); err != nil {
+		return err
+	}
+	strays, err := t.foldAll(ctx)
+	if err != nil {
+		return err
+	}
+	if err := t.moveStrays(ctx, strays); err != nil {
+		return err
+	}
+	if err := t.fold(ctx); err != nil {
+		return err
+	}
+	if len(strays) > 0 {
+		if err := t.dropEmpty(ctx); err != nil {
 			return err
 		}
-		if err := t.foldSystem(ctx, true); err != nil {
-			return err
-		}
-		ofSystem, err := entriesWhere(ctx, t, "aggregate IN (SELECT id FROM aggregate WHERE kind = {aggregate: system} AND born)")
-		if err = errors.Join(err, t.mentionAll(ofSystem)); err != nil {
-			return err
-		}
-		strays, err := t.foldAll(ctx)
-		if err != nil {
-			return err
-		}
-		if err := t.moveStrays(ctx, strays); err != nil {
-			return err
-		}
-		if err := t.fold(ctx); err != nil {
-			return err
-		}
-		if len(strays) > 0 {
-			if err := t.dropEmpty(ctx); err != nil {
-				return err
-			}
-		}
-		t.meta.rules = rules
-		t.nextRevision()
-		return t.oweAllDuties(ctx) // entries that an older version could not read may be waiting for an answer
-	})
+	}
+	t.meta.rules = rules
+	t.nextRevision()
+	return t.oweAllDuties(ctx) // entries that an older version could not read may be waiting for an answer
 }
 
 // rawAggregate is an aggregate with its undecoded entries.

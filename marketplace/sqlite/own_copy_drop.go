@@ -308,13 +308,20 @@ func (s *Store) becomeFull(ctx context.Context) error {
 		if err := t.fold(ctx); err != nil {
 			return err
 		}
-		t.meta.rules = 0 // if the rebuild is cut short, the next opening repeats it
-		return errors.Join(t.dropEmpty(ctx), t.exec(ctx, "DELETE FROM setting WHERE key IN (?, ?)", settingPartial, settingLost))
+		return t.dropEmpty(ctx)
 	})
 	if err != nil || !isDue {
 		return err
 	}
-	if err := s.Rebuild(ctx); err != nil {
+	// Its index must be ready as it becomes a source. An answer from an empty one would have a host drop her records.
+	err = s.write(ctx, func(t *tx) error {
+		if hasLoose, err := one(ctx, t, "SELECT 1"+looseEntries, nil, nil); err != nil || hasLoose { // an answer came in between
+			return err
+		}
+		t.meta.partial = false
+		return errors.Join(t.exec(ctx, "DELETE FROM setting WHERE key IN (?, ?)", settingPartial, settingLost), t.rebuild(ctx))
+	})
+	if err != nil {
 		return err
 	}
 	return s.write(ctx, func(t *tx) error { return t.closeWithDuties(ctx) })

@@ -92,13 +92,20 @@ func SystemOf(ctx context.Context, s *Store) (oplog.Hash, error) {
 	return m.system, err
 }
 
-// StateOf returns the hash of a folded record.
-func StateOf(ctx context.Context, s *Store, record core.ID) (state []byte, err error) {
-	err = s.readers.look(ctx, func(q querier) error {
-		_, err := one(ctx, q, "SELECT state FROM aggregate WHERE subject = ?", []any{record}, &state)
-		return err
+// StateOf returns the hash of a folded record. Unlike the stored one, it does not depend on whether its entries are loose.
+func StateOf(ctx context.Context, s *Store, record core.ID) ([]byte, error) {
+	return get(ctx, s.askEvenIfRemoved, func(a *asking) ([]byte, error) {
+		entries, err := entriesWhere(ctx, a.querier, "aggregate = (SELECT id FROM aggregate WHERE subject = ?)", record)
+		if len(entries) == 0 {
+			return nil, err
+		}
+		sortEntries(entries)
+		f := foldEntries(a.sys, entries[0].aggregate, entries)
+		for i := range entries {
+			entries[i].hash = looseHash(oplog.Hash{}, placeOf(entries[i].entry.Ref), nil)
+		}
+		return hashState(f.kind, f.value(), entries, f.outcomes), err
 	})
-	return state, err
 }
 
 // ReadersIn describes all that decides who can read a computer's seals.

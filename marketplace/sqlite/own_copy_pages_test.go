@@ -263,3 +263,28 @@ func TestAWishToMoveIsRefusedOnceTheGuestIsErased(t *testing.T) {
 		k.WantRefused(s, volunteers.NoteWishToMove{Pairing: k.WithHana}, "details have been erased")
 	}
 }
+
+func TestADisputedStayIsAHostsProblemOnlyForItsOwnNights(t *testing.T) {
+	k := storetest.NewKeptAway(t, core.RoleHost)
+	k.Dates.To = k.Dates.From + 3
+	k.BookWithHana()
+	k.Clock.SetDay(k.Dates.From + 1)
+	storetest.Do(t, k.Lead, bookings.MarkArrived{Booking: k.WithHana, On: k.Dates.From, AsPlanned: true})
+	aMinuteLater(k)
+	k.Do(k.Hana, bookings.MarkNoShow{Booking: k.WithHana})
+	gap := storetest.Must(partialOf(t, k.Hana).BookingDetail(t.Context(), k.WithHana)).Gap
+	expect.Equal(t, gap.Kind, core.GapBed)
+	expect.Equal(t, gap.Shows.Until, core.StartOf(k.Dates.To))
+}
+
+func TestACancelledPickupIsNewsUntilTheLandingThatTheDriverKnew(t *testing.T) {
+	k := storetest.NewKeptAway(t, core.RoleVolunteer)
+	k.MatchWithHana(core.OfferPickup)
+	k.Do(k.Lead, volunteers.TakeBackPairing{Pairing: k.WithHana, Reason: core.ReasonPlansChanged})
+	aMinuteLater(k)
+	facts := core.ArrivalFacts{Org: "RXX", Group: "nurse", At: core.InstantOf(k.Clock.Time.AddDate(0, 0, 6)), Airport: "LHR", Nights: 28}
+	k.Do(k.Lead, arrivals.ChangeArrival{Arrival: k.Guest, Facts: facts})
+	expect.Contains(t, tasksOnBoth(t, k.Hana), "has been cancelled")
+	k.Clock.SetDay(facts.At.Date() - 1)
+	expect.Lacks(t, tasksOnBoth(t, k.Hana), "has been cancelled")
+}

@@ -81,7 +81,7 @@ func (c *chooser) allowsOfGuest(e *core.Entry) bool {
 	case *core.ArrivalRecorded, *core.ColleagueRecorded, *core.ArrivalErased:
 		return true
 	case *core.TeamNamed: // she may not get the entry that replaced her as the pastoral contact
-		return inTime && !c.mine[f.Person]
+		return inTime && (f.Role != core.TeamPastoral || !c.mine[f.Person])
 	case *core.ArrivalChanged, *core.RecordEdited, *core.ArrivalClosed, *core.ArrivalReopened, *core.ArrivalJoined, *core.JourneyRetracted:
 		return inTime
 	case *core.ArrivalStep:
@@ -188,7 +188,7 @@ func recordsNamed(fact core.Fact) []core.ID {
 // allowsNote gives her the orders for her computer, and how their stops and her own reports end.
 func (c *chooser) allowsNote(e *bodiedEntry, note *core.LeadsNoted) bool {
 	switch {
-	case !note.For.IsZero() && note.For == c.device:
+	case slices.Contains(c.keys, note.For):
 		return true
 	case !c.threads[note.Thread]:
 		return false
@@ -203,8 +203,10 @@ func (c *chooser) allowsNote(e *bodiedEntry, note *core.LeadsNoted) bool {
 func (c *chooser) isSealedToHer(e *bodiedEntry) bool {
 	if c.herRings == nil {
 		c.herRings = map[[16]byte]bool{}
-		if d := c.sys.Devices[c.device]; d != nil {
-			c.herRings[identity.RingIDOf(d.Recipient)] = true
+		for _, key := range c.keys {
+			if d := c.sys.Devices[key]; d != nil {
+				c.herRings[identity.RingIDOf(d.Recipient)] = true
+			}
 		}
 		for _, ring := range c.sys.Rings {
 			if ring.For.Person == c.reader {

@@ -70,7 +70,8 @@ func ownersIn(sys *core.System) *owners {
 // ownScope is the records that one member has to do with.
 type ownScope struct {
 	reader core.ID
-	device core.DeviceID // zero until she has used her invitation
+	device core.DeviceID   // zero until she has used her invitation
+	keys   []core.DeviceID // that one, and those that the computer had before
 
 	mine        map[core.ID]bool         // her records as a member, and her homes, rooms, offers, bookings and pairings
 	guestsUntil map[core.ID]core.Instant // when her last agreement with each guest ended; zero if she only wrote about them
@@ -89,6 +90,9 @@ func (a *asking) scopeOf(ctx context.Context, person core.ID, device core.Device
 	s := &ownScope{
 		reader: person, device: device,
 		mine: map[core.ID]bool{}, supported: map[core.ID]bool{}, listings: map[core.ID][]core.ID{}, helpers: map[core.ID]bool{},
+	}
+	if !device.IsZero() {
+		s.keys = append(a.sys.EarlierKeys(device), device)
 	}
 	if err := s.findOwn(ctx, a); err != nil {
 		return nil, err
@@ -112,12 +116,16 @@ func (s *ownScope) findOwn(ctx context.Context, a *asking) error {
 	for _, id := range records {
 		s.mine[id] = true
 	}
+	// A correction ends an agreement again, so the time of that entry only counts up to the agreement's last day.
 	s.guestsUntil, err = collectMap[core.ID, core.Instant](ctx, a, `SELECT arrival, max(until) FROM (
-		SELECT p.arrival, CASE WHEN b.state = {booking: draft} THEN 0 WHEN p.left_on IS NOT NULL THEN max(b.guests_at, b.asked_at)
-			WHEN b.state IN ({booking: confirmed, arrived, conflict}) THEN ?2 ELSE max(b.deadline, b.ended_at, b.news_at) END AS until
+		SELECT p.arrival, CASE WHEN b.state = {booking: draft} THEN 0
+			WHEN p.left_on IS NOT NULL THEN max(min(b.guests_at, (p.left_on + 1) * 86400), b.asked_at)
+			WHEN b.state IN ({booking: confirmed, arrived, conflict}) THEN ?2
+			ELSE max(b.deadline, b.asked_at, min(b.ended_at, (iif(b.left_on > 0, b.left_on, b.ends) + 1) * 86400)) END AS until
 		FROM booking b CROSS JOIN booking_person p ON p.booking = b.booking WHERE b.room IN (`+herRooms+`)
 		UNION ALL SELECT p.arrival, CASE p.state WHEN {pairing: accepted} THEN ?2 WHEN {pairing: asked} THEN p.deadline
-			ELSE (SELECT max(e.clock >> 16) / 1000 FROM entry e WHERE e.aggregate = p.offer AND instr(e.body, p.id)) END
+			ELSE min((SELECT max(e.clock >> 16) / 1000 FROM entry e WHERE e.aggregate = p.offer AND instr(e.body, p.id)),
+				max(p.deadline, p.answered_at, p.called_off, (p.finished_on + 1) * 86400)) END
 		FROM pairing p WHERE p.offer IN (`+herOffers+`)) GROUP BY arrival`, []any{people, int64(math.MaxInt64)})
 	return err
 }

@@ -237,6 +237,36 @@ func TestAHostsOrderKeepsAStoppedLeadFromHerMessages(t *testing.T) {
 	expect.Equal(t, canRead(t, k.Hana, storetest.HostsMessage), false)
 }
 
+func TestAHostKeepsHerOrdersWithANewKey(t *testing.T) {
+	k := storetest.NewKeptAway(t, core.RoleHost|core.RoleLead)
+	source := k.Join("The node", core.RoleAlwaysOn) // it cannot write another order
+	k.NameHana(core.TeamLead)
+	stay := k.Book(k.NewHost, k.NewRoom)
+	k.StopHana()
+	own := partialOf(t, k.NewHost)
+	expect.NoError(t, own.Renew(t.Context()))
+	storetest.Visit(t, own, source)
+	expect.Equal(t, storetest.Must(own.Plan(t.Context(), stay)).LeadName, "Lea Lead")
+}
+
+func TestACorrectionBringsAFormerHostNothingOfHerGuestsNewJob(t *testing.T) {
+	k := stayWithHana(t)
+	k.Do(k.Lead, bookings.MarkLeft{Booking: k.WithHana, On: k.Dates.From})
+	k.Clock.SetDay(k.Dates.From + 5)
+	facts := core.ArrivalFacts{Org: "RXX", Group: "midwife", At: core.StartOf(k.Dates.From - 3), Airport: "LHR", Nights: 28}
+	k.Do(k.Lead, arrivals.ChangeArrival{Arrival: k.Guest, Facts: facts})
+	changed := core.InstantOf(k.Clock.Time)
+	for i, by := range []*sqlite.Store{k.Hana, k.Lead} {
+		aMinuteLater(k)
+		k.Do(by, bookings.CorrectBooking{Booking: k.WithHana, Dates: core.Range{To: k.Dates.From - core.Date(i+1)}})
+		for _, e := range storetest.Must(sqlite.OwnEntries(t.Context(), k.Hana)) {
+			if e.Subject == k.Guest && e.Clock.Instant() >= changed {
+				t.Errorf("correction %d gives her a later %s", i, e.Kind)
+			}
+		}
+	}
+}
+
 // wrongCopy writes what a computer that cannot agree with the others would.
 type wrongCopy struct{ core.RentStated }
 

@@ -257,7 +257,7 @@ var (
 		// Changes to a guest's landing, lead or trust after her booking or pickup has ended.
 		`^PastPlan\.(Guests\.|Lead)`, `^Past(Other)?BookingDetail\.(Fold\.Dues|RTRFrom)`, `^PastConversation\.Reader$`, `^PastBriefingFor\.Readers$`,
 		// For a pastoral contact, how busy their guest's volunteer or room is with other people.
-		`^OtherOffer\.(.*Taken|(OfferRow\.)?State)$`, `^OtherBookingDetail\.Turn\.Overtaken$`,
+		`^OtherOffer\.(.*Taken|(OfferRow\.)?State)$`, `^OtherBookingDetail\.(Turn\.Overtaken|StaysOn)$`,
 	}, "|"))
 	// heldBack matches the copied values that stay as they were for someone who is stopped.
 	heldBack = regexp.MustCompile(`\.(AnswerBy|TurnEnds|Destination|Going|Redirected|Pickup\.\w+|Coming\.(Task\.Detail|Lines\.Value))$`)

@@ -88,7 +88,8 @@ func isTakenOff(s *bookings.CallStatus, person core.ID) (off bool) {
 }
 
 func (a *asking) fillTurn(ctx context.Context, b *bookings.BookingRow) error {
-	if !b.State.In(core.StateRequested, core.StateDeclined) {
+	// Once a host has declined, the search is no longer her business.
+	if b.State != core.StateRequested && (b.State != core.StateDeclined || !a.me.Roles.Has(core.FullRoles)) {
 		return nil
 	}
 	if copied, err := a.ownPlanCopy(ctx, b.Booking, b.Arrival); copied != nil {

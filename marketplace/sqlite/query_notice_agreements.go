@@ -307,6 +307,9 @@ func (a *asking) pairingAgreements(ctx context.Context, args []any) (all []notic
 		if g.AnswerBy = g.Deadline; hours > 0 {
 			g.AnswerBy = min(g.Deadline, match.TurnEnd(g.AskedAt, hours, g.Help.Latest(g.Meeting)))
 		}
+		if p.calledOff && g.Moved > g.Since && g.Help == core.OfferPickup { // the driver never heard of the new flight
+			g.Lands, g.Moved = g.Meeting, 0
+		}
 		if !g.Help.OneOff() && !g.Lands.IsZero() {
 			g.Arrives = g.Lands.Date()
 		}

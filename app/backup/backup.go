@@ -111,7 +111,7 @@ func MakeIfDue(ctx context.Context, s *sqlite.Store, on computer.BackupOccasion,
 	}
 	held, _, err := s.Holdings(ctx)
 	isDue := func(p computer.BackupPlan) bool {
-		return p.MayBeDue(on, now, held) || p.IsUpgradeDue(isRecoveryKept(ctx, s, p))
+		return p.MayBeDue(on, now, held) || p.IsUpgradeDue(stateOf(ctx, s, p))
 	}
 	if err != nil || !isDue(plan) {
 		return ""
@@ -135,13 +135,13 @@ func MakeIfDue(ctx context.Context, s *sqlite.Store, on computer.BackupOccasion,
 	return problem
 }
 
-// isRecoveryKept only asks if the answer matters. If Settle cannot tell, it keeps the old backup.
-func isRecoveryKept(ctx context.Context, s *sqlite.Store, p computer.BackupPlan) bool {
-	if len(p.Unencrypted()) == 0 {
-		return false
+// stateOf gives false for whatever Settle cannot tell, which keeps the old backups.
+func stateOf(ctx context.Context, s *sqlite.Store, p computer.BackupPlan) (state computer.BackupState) {
+	state.Partial, _ = s.IsPartial(ctx)
+	if len(p.Unencrypted()) > 0 { // otherwise the answer does not matter
+		state.RecoveryKept, _ = s.IsRecoveryKept(ctx)
 	}
-	kept, err := s.IsRecoveryKept(ctx)
-	return kept && err == nil
+	return state
 }
 
 // update changes the plan while no other program can.
@@ -193,22 +193,26 @@ func backUp(ctx context.Context, s *sqlite.Store, p *computer.BackupPlan, folder
 		p.Digest = ""
 	}
 	var superseded []string // only by a backup that has just been checked
-	kept := isRecoveryKept(ctx, s, *p)
-	if on == computer.OnFolderChosen || p.IsUpgradeDue(kept) || p.Outdated(now, digest) && p.HasRoom(on, now) {
+	state := stateOf(ctx, s, *p)
+	isDue := on == computer.OnFolderChosen || p.IsUpgradeDue(state) || p.Outdated(now, digest) && p.HasRoom(on, now)
+	if isDue {
+		superseded = p.Superseded(state)
 		if err := addFile(ctx, s, p, folder, now); err != nil {
 			return err
 		}
 		p.Copies = p.CopiesOn(now) + 1
 		p.Made, p.Digest = now, digest
-		superseded = p.Superseded(kept)
 	}
 	p.Problem = checkRecovery(ctx, folder)
 	if p.IsDamaged() {
 		p.Problem, superseded = damageFound, nil
 	}
-	if tidy(ctx, p, folder, append(p.Surplus(folder), superseded...)) != nil && ctx.Err() == nil {
+	switch err := tidy(ctx, p, folder, append(p.Surplus(folder), superseded...)); {
+	case err != nil && ctx.Err() == nil:
 		p.Problem = "Settle made a backup, but could not delete its older ones. " +
 			"Check that you are allowed to delete files in " + folder + "."
+	case err == nil && isDue && !p.IsDamaged():
+		p.Partial = state.Partial
 	}
 	return nil
 }

@@ -317,6 +317,21 @@ func TestTheLastUnencryptedBackupStaysUntilTheRecoveryFileIsKept(t *testing.T) {
 	}
 }
 
+func TestBackupsOfOtherPeoplesRecordsGoOnceAComputerHasDroppedThem(t *testing.T) {
+	founder := newLaptop(t)
+	host := founder.colleague(core.RoleHost)
+	host.backUpUnencrypted()
+	host.after(0)
+	whole := host.files()
+	expect.Len(t, whole, 2)
+	storetest.Visit(t, host.Store, founder.Store)
+	for i := range 2 {
+		expect.Equal(t, host.after(time.Duration(i)*7*day), "")
+		expect.Len(t, host.files(), i+1)
+		expect.Equal(t, slices.Contains(whole, host.files()[0]), false)
+	}
+}
+
 func TestARecoveryFileThatWasMovedByHandCountsAsKept(t *testing.T) {
 	l := newLaptop(t)
 	l.backUpUnencrypted()

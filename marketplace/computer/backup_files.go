@@ -73,21 +73,28 @@ func (p BackupPlan) Unencrypted() []string {
 	})
 }
 
-// Superseded returns those that a new encrypted backup replaces. The last stays until the recovery file is somewhere
-// safe, because no other backup would open if this computer were lost.
-func (p BackupPlan) Superseded(recoveryKept bool) []string {
+// BackupState is what decides whether older backups are still wanted.
+type BackupState struct {
+	RecoveryKept bool
+	Partial      bool // the computer holds only its user's records
+}
+
+// Superseded returns the backups that the next one replaces at once: those that are unencrypted, or hold records that this
+// computer has since dropped. The last unencrypted one of a full computer stays until the recovery file is somewhere safe,
+// because no other backup would open if the computer were lost.
+func (p BackupPlan) Superseded(now BackupState) []string {
 	old := p.Unencrypted()
-	if recoveryKept || len(old) == 0 {
+	switch {
+	case now.Partial && !p.Partial:
+		return slices.DeleteFunc(slices.Clone(p.Files), func(file string) bool { return filepath.Dir(file) != p.Folder })
+	case now.RecoveryKept || len(old) == 0:
 		return old
 	}
 	return old[:len(old)-1]
 }
 
-// IsUpgradeDue reports whether to make a backup at once, to replace unencrypted ones. After a problem it waits for the
-// next usual backup, so that a folder whose files cannot be deleted does not fill up.
-func (p BackupPlan) IsUpgradeDue(recoveryKept bool) bool {
-	if len(p.Unencrypted()) == 0 || p.Problem != "" {
-		return false
-	}
-	return len(p.Superseded(recoveryKept)) > 0 || isUnencrypted(p.Files[len(p.Files)-1])
+// IsUpgradeDue reports whether to make a backup at once, to replace such ones. After a problem it waits for the next usual
+// backup, so that a folder whose files cannot be deleted does not fill up.
+func (p BackupPlan) IsUpgradeDue(now BackupState) bool {
+	return p.Problem == "" && (len(p.Superseded(now)) > 0 || len(p.Unencrypted()) > 0 && isUnencrypted(p.Files[len(p.Files)-1]))
 }

@@ -55,6 +55,7 @@ type BackupPlan struct {
 	Problem string // why the latest attempt failed, and what to do
 	Synced  bool   // a program such as OneDrive uploads the folder
 	Local   bool   // the folder would be lost with this computer
+	Partial bool   // the backups hold only the user's own records
 	Copies  int    // how many were made on the day of the latest
 }
 

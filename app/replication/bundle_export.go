@@ -148,7 +148,7 @@ func (e *exporter) checkReaders(to audience) error {
 	return err
 }
 
-// planRemovals includes recent removals, even if the intended reader has them. Any member can import the file, and would
+// planRemovals includes recent removals, even if the intended reader has them. Any full computer can import the file, and would
 // otherwise pass its bookings on to the removed computer. They go first, in case the file is cut short.
 func (e *exporter) planRemovals(theirs map[oplog.DeviceID]uint64) error {
 	places, _, err := e.store.RecentRemovals(e.ctx)

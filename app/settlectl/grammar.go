@@ -139,7 +139,7 @@ type grammar struct {
 	} `cmd:"" group:"connect" help:"Share changes through a folder that Teams, OneDrive, Syncthing or a network drive gives to everyone."`
 
 	Bundle struct {
-		Export admincmd.BundleExportCmd `cmd:"" help:"Save a transfer file with all the data, or only the changes another computer is missing."`
+		Export admincmd.BundleExportCmd `cmd:"" help:"Save a transfer file with this computer’s records, or only the changes another computer is missing. A host or volunteer only gets their own records from it."`
 		Import admincmd.BundleImportCmd `cmd:"" help:"Import new changes from a transfer file."`
 	} `cmd:"" group:"connect" help:"Share data in transfer files, by email, Teams or USB stick."`
 

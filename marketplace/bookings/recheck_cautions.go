@@ -18,7 +18,7 @@ func ToCheck(v command.View, r *core.Room, b *core.Booking) (all []command.Objec
 		if err != nil {
 			return nil, err
 		}
-		// Every computer can read the key, so it says which versions were compared, and not what the guest needs.
+		// The key is not encrypted, so it says which versions were compared, and not what the guest needs.
 		all = append(all, command.Objection{Key: "checked " + core.SubjectOf(guest.Last).String() + " " + core.SubjectOf(r.HouseholdEdit).String()})
 	}
 	return command.UnacceptedObjections(v, b.ID, b.Facts.GuestOrg, b.Guests(), all)

@@ -65,7 +65,7 @@ type Objection struct {
 	Words string // may be empty
 
 	Key   string       // stored when the lead accepts it; it changes if there is something new to accept
-	Arose core.Instant // if the key cannot say, because every computer can read it
+	Arose core.Instant // if the key cannot say, because it is not encrypted
 }
 
 // Objection returns a missing approval as an objection. role is "host" or "volunteer".

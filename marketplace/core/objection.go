@@ -3,7 +3,7 @@ package core
 import "slices"
 
 // ObjectionsAccepted is a statement that a lead has checked a booking or pairing after a change, and that it can go
-// ahead. Its keys only name what every computer can already tell.
+// ahead. Its keys only name what every full computer can already tell.
 type ObjectionsAccepted struct {
 	Org   string   `cbor:"1,keyasint"` // the guest's
 	About ID       `cbor:"2,keyasint"`

@@ -146,7 +146,7 @@ func checkOwner(owner core.ID, readers []core.Actor) error {
 	return nil
 }
 
-// keptUntil is the end of a month, because every computer can see the date, and an exact one could identify a guest.
+// keptUntil is the end of a month, because the date is not encrypted, and an exact one could identify a guest.
 func (d *desk) keptUntil(s *subject, org string, due core.Date) core.Date {
 	last := max(d.today, due)
 	if s.guest != nil {

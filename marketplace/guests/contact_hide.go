@@ -11,7 +11,7 @@ const (
 	PhonePattern = `((\+|00)[1-9]([\p{Zs}\p{Pd}().]{0,2}\d){9,13}|\(?(44 ?|0)[1-37]\d([\p{Zs}\p{Pd}().]{0,3}\d){8})\b`
 )
 
-// RemovedMark replaces a private detail in a text that every member can read.
+// RemovedMark replaces a private detail in a text that is not encrypted.
 const RemovedMark = "[removed]"
 
 var (

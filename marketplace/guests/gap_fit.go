@@ -119,7 +119,7 @@ func (s Shortfall) Gap(b *core.Booking) command.Gap {
 	return command.Gap{}
 }
 
-// MisfitGap returns the gap for an arrangement that no longer fits. Where every computer can tell, [arrivals.GapsOf]
+// MisfitGap returns the gap for an arrangement that no longer fits. Where every full computer can tell, [arrivals.GapsOf]
 // includes it. Needs and family size are encrypted and days away are a statement, so the gaps that depend on those are
 // worked out when read.
 func MisfitGap(cause command.GapCause, about core.ID, nights core.Range, until core.Instant) command.Gap {

@@ -8,7 +8,7 @@ import (
 )
 
 // FieldLandings is the text of a confirmation or a request for a pickup, with each guest's landing as the lead's computer had it.
-// Times of entries cannot show that, because an earlier change can arrive later. Every computer has the landings already.
+// Times of entries cannot show that, because an earlier change can arrive later. Every full computer has the landings already.
 const FieldLandings core.Field = 237
 
 // LandingLine returns one guest's line of [FieldLandings].

@@ -26,7 +26,7 @@ type ImportRoom struct {
 	AreaSuggested bool
 	// DoubtsBathroom makes a bathroom unknown if Facts has none, where an empty cell would change nothing.
 	DoubtsBathroom bool
-	// Number is a short room number, such as A1, for a generated title. Everyone can read it.
+	// Number is a short room number, such as A1, for a generated title. It is not encrypted.
 	Number string
 
 	Owner        core.ID     // the member whose room it is; zero keeps the current one

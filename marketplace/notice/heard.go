@@ -13,7 +13,7 @@ import (
 )
 
 // Terms are what a host or volunteer relies on. Each record of telling them keeps a copy, so the keys never change.
-// They hold only what every member's computer has already. A part that was not known is zero.
+// They hold only what every full computer has already. A part that was not known is zero.
 type Terms struct {
 	Nights core.Range `cbor:"1,keyasint,omitzero"`
 	Total  core.Pence `cbor:"2,keyasint,omitzero"`

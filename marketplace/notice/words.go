@@ -15,7 +15,7 @@ import (
 	"settle.example/settle/marketplace/payment"
 )
 
-// An email is not sealed, so this file uses only what every member's computer can read, and an
+// An email is not sealed, so this file uses only what every full computer can read, and an
 // [Introduction]. A lead's own email also has their note. Subjects have no typed text.
 
 var (

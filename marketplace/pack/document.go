@@ -344,7 +344,8 @@ func (d *document) rights() {
 		"After that, we keep some information without your name. We keep your workplace, staff group, arrival details, "+
 			"budget, any leaving date and other checklist items. "+
 			"We also keep the room, the dates of your stay, the rent and who paid it. "+
-			"These details are not encrypted, and are on the computers of all staff who use Settle with us.",
+			"These details are not encrypted, and are on the computers of the staff who run the scheme. "+
+			"Other staff who help you also have some of them.",
 		"Ask your recruitment lead if you want to see, correct or erase your information. "+
 			"If anyone reports a problem with your stay, we keep that report separately until its own deletion date.",
 		rooms.RuleText(today, "data_complaint"))

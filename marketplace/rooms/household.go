@@ -10,7 +10,7 @@ import (
 )
 
 // HouseholdNotes say, in the host's words, who shares the home and when the room is free. They are one line each.
-// Every member's computer has them unencrypted, like a room's description.
+// Every full computer has them unencrypted, like a room's description.
 type HouseholdNotes struct {
 	Pets         string
 	Residents    string // without names

@@ -9,7 +9,7 @@ import (
 	"settle.example/settle/marketplace/core"
 )
 
-// Guard returns a command that never writes "a safety concern" as a plain reason, which every member could read for
+// Guard returns a command that never writes "a safety concern" as a plain reason, which every full computer could read for
 // ever. It writes a neutral reason, and opens an incident with the real one. It seals any other private reason.
 // A store guards every command.
 func (Guards) Guard(c command.Command) command.Command { return guarded{c} }

@@ -22,7 +22,7 @@ type CoverSource interface {
 
 const (
 	coverEvery = 7 * 24 * time.Hour // on average
-	// coverInAll is how many letters a large system writes in that time. Every computer stores them all.
+	// coverInAll is how many letters a large system writes in that time. Every full computer stores them all.
 	coverInAll = 120
 	// settingDrawn is the time of the last draw, whatever its result, so it does not show which letters are empty.
 	settingDrawn = "letters.drawn"

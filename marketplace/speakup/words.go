@@ -16,7 +16,8 @@ const (
 		"To find out who they are, ask your switchboard or look on the staff intranet."
 	NoReaders = "The guardian you wrote to can no longer read this concern. Choose another guardian to share it with."
 	KeepCode  = "Write this code down and keep it private, as it cannot be shown again. You will need it to read replies. " +
-		"It works on any computer in this Settle system. Anyone who has the code can read your concern."
+		"It works on this computer, or on one that belongs to a lead, coordinator, registrar or guardian. " +
+		"Anyone who has the code can read your concern."
 	NotAnonymous = "This is confidential, but not anonymous. The guardian can see whose computer you used and when. " +
 		"If someone is at serious risk, the guardian may need to tell other people."
 	OthersMayInfer = "Other staff cannot read your concern, but they may be able to tell that you sent something. " +

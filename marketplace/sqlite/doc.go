@@ -1,5 +1,5 @@
-// Package sqlite stores the marketplace in one SQLite file. It holds every device's log and the projections, and
-// implements the queries of the screens.
+// Package sqlite stores the marketplace in one SQLite file. It holds the logs and the projections, and implements the
+// queries of the screens. A full computer has every device's log, and a partial one only its owner's records: see OWN_COPY.md.
 //
 // Each command is one atomic transaction: it is decided, appended to the local log, folded and projected. When
 // [Store.Do] succeeds, the result is on disk. Personal fields (B, C and D of [core.Class]) are sealed first, so

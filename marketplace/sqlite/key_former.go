@@ -68,7 +68,8 @@ func ownKeys(ctx context.Context, q querier, sys *core.System, self *identity.De
 	return keys, err
 }
 
-// CaughtUp tells the store that it holds all that a full computer does.
+// CaughtUp tells the store that it holds all that a full computer does. If its user has gained a full role, it stops
+// being partial, which can rebuild the store.
 func (s *Store) CaughtUp(ctx context.Context) error {
 	if err := s.becomeFull(ctx); err != nil {
 		return err

@@ -48,7 +48,7 @@ func (a *asking) plan(ctx context.Context, guest core.ID) (*arrivals.GuestPlan, 
 	return a.publicPlan(ctx, guest)
 }
 
-// publicPlan returns the beds of a guest's plan as every computer has them.
+// publicPlan returns the beds of a guest's plan as every full computer has them.
 func (a *asking) publicPlan(ctx context.Context, guest core.ID) (*arrivals.GuestPlan, error) {
 	arrival, _, err := plannedArrival(ctx, a, guest)
 	if err != nil {

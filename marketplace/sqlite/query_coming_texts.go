@@ -22,7 +22,7 @@ func (s *taskSource) OwnHelp(pairing core.ID) coming.Plan {
 	return p
 }
 
-// describeOpenly adds the texts that every computer can read, addressed to the host if toHost is set.
+// describeOpenly adds the texts that are not encrypted, addressed to the host if toHost is set.
 func (a *asking) describeOpenly(ctx context.Context, p *coming.Plan, toHost bool) error {
 	src := a.taskSource(ctx)
 	p.LeadName, p.LeadOrgName = src.PersonName(p.Lead), src.OrgName(p.GuestOrg)

@@ -15,7 +15,7 @@ import (
 )
 
 // A mask shows guests to someone who is kept from them as they were at the stop. It puts filtered tables in front of
-// every query, so that no page can forget it. What is stored stays the same on every computer. A nil mask hides nothing.
+// every query, so that no page can forget it. It changes nothing that is stored. A nil mask hides nothing.
 type mask struct {
 	guests             []core.ID
 	agreements, frozen []core.ID         // that were made since the stop, and that have only changed

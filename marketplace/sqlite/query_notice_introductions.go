@@ -37,7 +37,7 @@ func (a *asking) expectedGuests(ctx context.Context, agreement core.ID) ([]expec
 	return all, err
 }
 
-// fillIntroduction adds what every computer can tell about an introduction that is needed.
+// fillIntroduction adds what every full computer can tell about an introduction that is needed.
 func (a *asking) fillIntroduction(ctx context.Context, g *notice.Agreement) error {
 	in := &g.Introduction
 	if in.Version == "" {

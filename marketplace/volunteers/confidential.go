@@ -18,7 +18,7 @@ var (
 )
 
 // IsConfidentialHelp reports whether an offer's title or a wish describes sensitive help, such as with health, sexuality
-// or debt. Every computer can see a pairing, so such help belongs in the directory.
+// or debt. Every full computer can see a pairing, so such help belongs in the directory.
 func IsConfidentialHelp(title string) bool {
 	return sensitiveTopic.MatchString(specialistJob.ReplaceAllString(written.Fold(title), ""))
 }

@@ -189,7 +189,7 @@ func OfferToChange(v command.View, id core.ID) (*core.Offer, error) {
 	return o, nil
 }
 
-// offerText leaves out contact details, because every member can read it. An address stays, as it may be a place to meet.
+// offerText leaves out contact details, because it is not encrypted. An address stays, as it may be a place to meet.
 func offerText(kind core.OfferKind, title, note string) (map[core.Field]string, error) {
 	text, err := command.TidyAll(command.FieldText{Name: "title", Value: title, MaxLen: core.MaxName, Field: core.FieldTitle}, command.FieldText{Name: "note", Value: note, MaxLen: core.MaxProse, Field: core.FieldOffers})
 	if err != nil {

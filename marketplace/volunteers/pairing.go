@@ -57,7 +57,7 @@ type PairingRow struct {
 	Consented   bool         // accepted, and waiting for the computer that keeps the offer
 	Cover       command.Way  `json:"-"` // if Consented: see [CoverWay]
 	MayAnswer   bool         // the user is the volunteer, or can answer for them
-	Job         string       // the guest's staff group and workplace, as every member can see them
+	Job         string       // the guest's staff group and workplace, which are not encrypted
 	Lead        string       // the guest's recruitment lead, or else the lead who asked
 }
 

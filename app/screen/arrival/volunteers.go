@@ -286,7 +286,7 @@ func (s *screen) wishesToMove(d arrivals.ArrivalDetail) (banners []fyne.CanvasOb
 }
 
 // optionalHelp returns the help for a step that can also be done without a volunteer. A private step has none, because
-// every computer can see a pairing.
+// every full computer can see a pairing.
 func optionalHelp(step arrivals.PlannedStep) (core.OfferKind, bool) {
 	kind, err := core.ParseOfferKind(step.Helper)
 	required := kind == core.OfferPickup || kind == core.OfferBuddy

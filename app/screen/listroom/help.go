@@ -25,7 +25,7 @@ func (s *screen) aside() fyne.CanvasObject {
 	later := xwidget.NewDetails("What you will need later", bullets(offering.Needed()))
 	later.Hidden = s.room != nil || s.leads()
 	all.Add(parts.Card(
-		xwidget.NewText(xwidget.Body, "Everyone in your scheme can see the listing and household details, but not the address."),
+		xwidget.NewText(xwidget.Body, "The people who run the scheme can see the listing and household details. The listing does not show the address."),
 		xwidget.NewDetails("More about privacy", privacy), s.steps[stepHome].(*homeStep).earnings, later))
 	return all
 }
@@ -39,7 +39,7 @@ func (s *screen) Help() []ui.HelpSection {
 			"includes bills or meals. The rent for an agreed booking does not change. " + s.rule("fees")},
 		whoSeesAddress,
 		{Heading: "Who can see the safety check dates?", Body: "The coordinators can see them, and so can the host or leads who " +
-			"entered them. Other members can tell when the next check is due. Settle does not store certificates."},
+			"entered them. Other people who run the scheme can tell when the next check is due. Settle does not store certificates."},
 		{Heading: "Gas, alarms and electrical checks", Body: s.rule("gas_record", "co_alarm", "electrical_report")},
 		{Heading: "Permission to let", Body: s.rule("consents")},
 		{Heading: "Sharing space", Body: s.rule("occupier_excluded", "occupier_basic", "notice_fixed")},
@@ -51,4 +51,4 @@ func (s *screen) Help() []ui.HelpSection {
 var whoSeesAddress = ui.HelpSection{Heading: "Who can see the address?", Body: "Once a booking is accepted, the address is shared with the guest, " +
 	"their trust’s leads and the coordinators. Your own leads can see it if they manage the room, or if you let " +
 	"them answer for you. Anyone who has your system’s recovery file can also see it. " +
-	"Everyone else only sees the first part of the postcode and any travel times."}
+	"Anyone else who can see the listing only sees the first part of the postcode and any travel times."}

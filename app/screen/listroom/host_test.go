@@ -38,7 +38,7 @@ func TestAHostGoesFromAShortOfferToAPublishedRoom(t *testing.T) {
 	expect.Equal(t, s.(ui.Leaver).Leave(), "")
 	uitest.Wants(t, d.Page(), "Step 1 of 2")
 	fill(t, d, "Postcode", "GU2")
-	uitest.Wants(t, d.Page(), "Up to £117.71 a week", "but not the address")
+	uitest.Wants(t, d.Page(), "Up to £117.71 a week", "does not show the address")
 	uitest.Lacks(t, d.Page(), "This is an estimate", rooms.ListingStored, "House rules")
 	uitest.Wants(t, uitest.Unfold(d.Page()), "This is an estimate", rooms.ListingShown, rooms.ListingStored, "House rules")
 	fill(t, d, "Weekly rent", "120")

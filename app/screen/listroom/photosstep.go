@@ -183,7 +183,7 @@ func (p *photosStep) show() {
 	if len(tiles) > 0 {
 		p.list.Add(xwidget.Columns(3, 170, look.Space16, tiles...))
 		p.list.Add(xwidget.NewText(xwidget.Caption, "The first photo appears in lists of rooms. "+
-			"Everyone who uses Settle can read the captions. Before saving a photo, Settle removes the details of where "+
+			"Anyone who can see the listing can read the captions. Before saving a photo, Settle removes the details of where "+
 			"and when it was taken."))
 	} else {
 		p.count.Content = "No photos yet. You can add them later."

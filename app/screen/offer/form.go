@@ -159,7 +159,7 @@ func (f *form) build() {
 	f.fFrom = xwidget.NewField("First day (optional)", "For example 7 12 2026", f.from)
 	f.fUntil = xwidget.NewField("Last day (optional)", "For example 31 3 2027", f.until)
 	f.fLanguage = xwidget.NewField("Languages you speak (optional)", "", f.language)
-	f.fNote = xwidget.NewField("Other information (optional)", "All staff who use Settle can read this, so phone numbers and email addresses are removed. "+
+	f.fNote = xwidget.NewField("Other information (optional)", "The people who run the scheme can read this, so phone numbers and email addresses are removed. "+
 		"For a tour, event or errand, include where to meet. We will pass this on.", f.note)
 	f.summary = xwidget.NewErrorSummary(f.volunteer.field, f.volunteer.fName, f.volunteer.contact.Phone, f.volunteer.contact.Email,
 		f.fSeats, f.fCapacity, f.fTitle, f.fNote, f.contact.Email, f.fFrom, f.fUntil, f.fPlaces)

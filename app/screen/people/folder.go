@@ -10,11 +10,12 @@ import (
 	"settle.example/settle/app/ui/forms"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace/computer"
+	"settle.example/settle/marketplace/core"
 )
 
 // adviseOnFolder adds to an invitation's dialog. It says how the person joins through the shared folder, or offers one if
 // the file would have to carry the records.
-func (s *screen) adviseOnFolder(content *fyne.Container, name string, noNode bool) {
+func (s *screen) adviseOnFolder(content *fyne.Container, name string, roles core.Roles, noNode bool) {
 	advice := xwidget.VBox(look.Space8)
 	content.Add(advice)
 	var load func()
@@ -29,7 +30,7 @@ func (s *screen) adviseOnFolder(content *fyne.Container, name string, noNode boo
 				}
 			case noNode:
 				advice.Objects = []fyne.CanvasObject{
-					xwidget.NewText(xwidget.Muted, recordsWarning),
+					xwidget.NewText(xwidget.Muted, recordsWarning(roles)),
 					xwidget.NewText(xwidget.Body, "Laptops at different trusts usually cannot connect to each other. "+
 						"To share changes automatically, choose a shared folder before you save the invitation."),
 					xwidget.Row(0, xwidget.NewButton(xwidget.Secondary, forms.FolderLabel, func() { forms.AskForFolder(s.desk, s.data, load) })),

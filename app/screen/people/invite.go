@@ -103,7 +103,7 @@ func (s *screen) send(c members.InvitePerson, name string, roles core.Roles, at 
 				return
 			}
 			done(command.Receipt{})
-			s.showInvitation(i, name, c.Until, members.AccessAdvice(s.desk.Me().Roles, roles))
+			s.showInvitation(i, name, c.Until, roles)
 		})
 }
 
@@ -263,7 +263,7 @@ func (m *memberList) orgs(was string) *xwidget.Select {
 }
 
 // showInvitation shows an invitation to hand over as one file.
-func (s *screen) showInvitation(i Invitation, name string, until core.Instant, advice string) {
+func (s *screen) showInvitation(i Invitation, name string, until core.Instant, roles core.Roles) {
 	once := "The invitation can only be used once."
 	if !until.IsZero() {
 		once = "The invitation can only be used once, and is valid until " + until.Date().Long() + "."
@@ -271,10 +271,10 @@ func (s *screen) showInvitation(i Invitation, name string, until core.Instant, a
 	content := xwidget.VBox(look.Space16, xwidget.NewText(xwidget.Body, "Only give this invitation to "+name+
 		", because anyone who has it can join in their name. "+once+" You will not be able to view it again after you "+
 		"close this window. If it is lost, create a new one."))
-	if advice != "" {
+	if advice := members.AccessAdvice(s.desk.Me().Roles, roles); advice != "" {
 		content.Add(xwidget.NewInsetText(advice))
 	}
-	s.adviseOnFolder(content, name, i.NoNode)
+	s.adviseOnFolder(content, name, roles, i.NoNode)
 	said := xwidget.NewText(xwidget.Strong, "")
 	said.Hidden = true
 	say := func(words string) {
@@ -311,8 +311,14 @@ func (s *screen) showInvitation(i Invitation, name string, until core.Instant, a
 	s.desk.Dialog("Invitation for "+name, content, ui.Verb{Text: "Done", Kind: xwidget.Secondary})
 }
 
-const recordsWarning = "The file includes members’ names, listings and booking dates, so only send it to a work email " +
-	"address. Withdrawing the invitation does not erase them."
+// recordsWarning says what an invitation's file holds for someone with these roles.
+func recordsWarning(roles core.Roles) string {
+	held := "this person’s own records and some members’ names"
+	if roles.Has(core.FullRoles) {
+		held = "members’ names, listings and booking dates"
+	}
+	return "The file includes " + held + ", so only send it to a work email address. Withdrawing the invitation does not erase them."
+}
 
 // saveFile writes in the background, and says how that ended.
 func (s *screen) saveFile(title string, say func(string), write func(context.Context, func(done, total int)) (string, error)) {

@@ -56,7 +56,7 @@ func (s *screen) nodeBody() fyne.CanvasObject {
 }
 
 func (s *screen) noteStep() fyne.CanvasObject {
-	said := xwidget.NewText(xwidget.Body, "The note is one file with instructions and an invitation for the computer. "+recordsWarning)
+	said := xwidget.NewText(xwidget.Body, "The note is one file with instructions and an invitation for the computer. "+recordsWarning(core.RoleAlwaysOn))
 	say := func(words string) {
 		said.SetContent(words)
 		s.body.Refresh()

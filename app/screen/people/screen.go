@@ -419,6 +419,7 @@ func (s *screen) Help() []ui.HelpSection {
 			"Names, addresses and notes are removed from every computer when it next connects. " +
 			"Incidents and stopped placements keep the person’s name. " +
 			"Dates, rents and nights booked are kept without the person’s name."},
-		{Heading: "Names", Body: "Everyone in the system can see members’ names. The names of arrivals are encrypted."},
+		{Heading: "Names", Body: "The people who run the scheme can see every member’s name. " +
+			"Hosts and volunteers only see those people, and anyone else they deal with. The names of arrivals are encrypted."},
 	}
 }

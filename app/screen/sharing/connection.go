@@ -158,7 +158,7 @@ func (s *screen) Help() []ui.HelpSection {
 			"the computers of leads, coordinators, registrars and guardians."},
 		{Heading: "Changes not applied", Body: "Some changes depend on information that has not arrived yet. " +
 			"Settle applies them automatically when the information arrives. " +
-			"Settle also keeps a record of rejected changes, so everyone can see who tried to make them."},
+			"Settle also keeps a record of rejected changes. Leads, coordinators and registrars can see who tried to make them."},
 		{Heading: "Transfer files", Body: "A transfer file contains changes and photos to share with another computer. " +
 			"It is safe to import the same file twice. The file can only be opened on computers that joined the system " +
 			"before the file was saved."},

@@ -131,7 +131,7 @@ func (c *InviteCmd) joinsByFolder(e *cli.Env, s *sqlite.Store) (bool, error) {
 	}
 	e.Say("Give this person permission to edit the shared folder.")
 	if c.Records {
-		e.Say("The invitation file includes members’ names, listings and booking dates, so only send it to a work email address.")
+		e.Say("The invitation file includes members’ names and may include listings and booking dates, so only send it to a work email address.")
 	}
 	return true, nil
 }

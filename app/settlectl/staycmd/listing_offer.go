@@ -15,7 +15,7 @@ import (
 
 // listingOfferCmd sends a short offer of a room to the host's trust.
 type listingOfferCmd struct {
-	Postcode string     `required:"" help:"The postcode of your home. Other members only see the first part."`
+	Postcode string     `required:"" help:"The postcode of your home. The listing only shows the first part."`
 	Rent     core.Pence `required:"" placeholder:"AMOUNT" help:"The weekly rent, such as £115 (or 11500 in pence)."`
 	Includes string     `placeholder:"LIST" help:"What the rent includes, such as bills,internet,meals. The rent cap is higher if bills or meals are included."`
 	Area     string     `help:"The rental area. Default: the area for the postcode."`

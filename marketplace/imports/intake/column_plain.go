@@ -9,7 +9,7 @@ import (
 	"settle.example/settle/internal/written"
 )
 
-// Text that everyone can read, and claims that a guest relies on, need a heading that plainly says so, or the user's choice.
+// Text that is not encrypted, and claims that a guest relies on, need a heading that plainly says so, or the user's choice.
 
 var (
 	// These match folded headings.
@@ -79,7 +79,7 @@ func (p *Plan) caution(format string, args ...any) {
 func (p *Plan) cautionPublished(row *Row, title, description string) {
 	for _, i := range p.unpublished {
 		if note := row.Cells[i]; !saysNothing(note) && strings.Contains(description, note) {
-			p.caution("Everyone can already read the text under %s in some rooms’ descriptions. "+
+			p.caution("The people who run the scheme can already read the text under %s in some rooms’ descriptions. "+
 				"Edit those listings to remove anything private.", p.table.columnName(i))
 			p.Remarks = append(p.Remarks, Remark{Text: fmt.Sprintf("Check the description of “%s” (line %d).", title, row.Line)})
 		}

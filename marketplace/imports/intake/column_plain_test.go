@@ -30,7 +30,7 @@ func TestOnlyPlainColumnsArePublished(t *testing.T) {
 	expect.Equal(t, w.preview("rooms", noraWith("Property", "4 Invented Road")).Commands[0].(imports.ImportRoom).Title(), "Room, GU2")
 
 	w.bring("hosts", "a.csv", noraWith("Description", "divorcing"))
-	expect.Contains(t, w.bring("hosts", "a.csv", noraWith("Notes", "divorcing")), "Everyone can already read")
+	expect.Contains(t, w.bring("hosts", "a.csv", noraWith("Notes", "divorcing")), "can already read the text")
 }
 
 func TestOnlyPlainAnswersMakeClaimsAboutAHome(t *testing.T) {

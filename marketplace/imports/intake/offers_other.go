@@ -18,7 +18,7 @@ var (
 )
 
 // namesOtherHelp reports whether an answer is the name of help that has no kind of its own, such as "Interview practice".
-// Every member can read it once it is a title, so it must not be a personal remark or contact details.
+// It is not encrypted once it is a title, so it must not be a personal remark or contact details.
 func namesOtherHelp(answer string) bool {
 	_, hasKind := offerKind(answer)
 	return !hasKind && !mayBePersonal(answer) && hasWord(foldedWords(answer), otherHelpWords) && !offersNoHelp(answer)

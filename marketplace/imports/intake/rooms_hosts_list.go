@@ -231,7 +231,7 @@ func (r *reader) setTitleAside(c *imports.ImportRoom, host string) {
 	case isHome && (isStreetAddress(title) || namesHost && giveaway.AddressIn(title) != ""):
 		c.PrivateTitle, c.Words.Title = title, ""
 	case namesHost:
-		r.warn("The room’s title contains the host’s name, which everyone in your system would see. " +
+		r.warn("The room’s title contains the host’s name, which anyone who sees the listing could read. " +
 			"Settle has used a general title instead.")
 		c.Words.Title = ""
 	}

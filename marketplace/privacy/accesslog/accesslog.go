@@ -1,7 +1,7 @@
 // Package accesslog shows who was given access to what, and who erased or exported personal details. It also finds the
 // changes that a member must hear of, because they affect them.
 //
-// Both come from entries that every computer already has. Only exports have an entry of their own. Nothing here reads a
+// Both come from entries that every full computer already has. Only exports have an entry of their own. Nothing here reads a
 // letter, an incident or a stop, so neither the log nor an alert can reveal one.
 package accesslog
 

@@ -1,12 +1,12 @@
 // Package visibility decides what each member is shown. The store's queries apply it, so the window, its search box,
-// exports and settlectl all agree. It covers the facts that every computer holds unencrypted: whether someone can read an
+// exports and settlectl all agree. It covers the facts that full computers hold unencrypted: whether someone can read an
 // encrypted detail depends on their keys.
 package visibility
 
 import "settle.example/settle/marketplace/core"
 
 // Topic is a kind of record that not every member may see in full. The directory, members' names and roles, the rent
-// cap and a trust's own statements have none, because everyone sees them.
+// cap and a trust's own statements have none, because everyone sees those that their computer holds.
 type Topic uint8
 
 // The topics.

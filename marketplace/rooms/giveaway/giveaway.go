@@ -1,4 +1,4 @@
-// Package giveaway finds addresses, contact details and door codes in a listing's words, which every member's computer
+// Package giveaway finds addresses, contact details and door codes in a listing's words, which every full computer
 // holds unencrypted. It mostly goes by what such details look like, so it never refuses anything.
 package giveaway
 

@@ -60,7 +60,7 @@ func TestConfidentialHelpIsNeverSuggested(t *testing.T) {
 	_, err := match.Propose(w.lead.View(), match.Choice{Kind: core.OfferWorship})
 	expect.Equal(t, core.CodeOf(err), core.Refused)
 	for _, offer := range append(w.offers(core.OfferWorship, 1, "Joan"), coaching) {
-		expect.Contains(t, read(w, match.CautionFor, volunteers.AskVolunteer{Offer: offer, Arrival: asha}).Words, "Everyone who uses Settle can see who is matched")
+		expect.Contains(t, read(w, match.CautionFor, volunteers.AskVolunteer{Offer: offer, Arrival: asha}).Words, "Every lead and coordinator can see who is matched")
 	}
 }
 

@@ -22,7 +22,7 @@ type Need struct {
 	At      core.Instant // of one-off help; a pickup is always at the landing
 }
 
-const pairingsAreVisible = "Everyone who uses Settle can see who is matched with a volunteer. " +
+const pairingsAreVisible = "Every lead and coordinator can see who is matched with a volunteer. " +
 	"This could reveal information about someone’s faith or health. " +
 	"List this help in the Directory instead, so that people can get in touch themselves."
 

@@ -25,18 +25,26 @@ import (
 // callAsEarlier greets a service with protocol 2, and waits for the refusal.
 func callAsEarlier(t *testing.T, from *sqlite.Store, to *replication.Service) {
 	t.Helper()
-	system, key, err := from.Identity(t.Context())
+	system, _, err := from.Identity(t.Context())
+	expect.NoError(t, err)
+	conn := dialLog(t, from, to)
+	defer conn.Close()
+	sure(conn.Write(slices.Concat([]byte{0, 0, 0, 74, 1, 2}, system[:], make([]byte, 32+8))))
+	expect.Equal(t, bytes.HasSuffix(sure(io.ReadAll(conn)), []byte{0, 0, 0, 2, 4, 4}), true, "refused for its protocol")
+}
+
+// dialLog connects with a store's key, for a test that writes the frames itself.
+func dialLog(t *testing.T, from *sqlite.Store, to *replication.Service) *tls.Conn {
+	t.Helper()
+	_, key, err := from.Identity(t.Context())
 	expect.NoError(t, err)
 	template := &x509.Certificate{SerialNumber: big.NewInt(1)}
 	certificate := sure(x509.CreateCertificate(rand.Reader, template, template, key.Public(), key))
-	conn := sure(tls.Dial("tcp", to.Address(), &tls.Config{
+	return sure(tls.Dial("tcp", to.Address(), &tls.Config{
 		Certificates:       []tls.Certificate{{Certificate: [][]byte{certificate}, PrivateKey: key}},
 		NextProtos:         []string{"settle-log/1"},
 		InsecureSkipVerify: true, // a device's certificate has no names
 	}))
-	defer conn.Close()
-	sure(conn.Write(slices.Concat([]byte{0, 0, 0, 74, 1, 2}, system[:], make([]byte, 32+8))))
-	expect.Equal(t, bytes.HasSuffix(sure(io.ReadAll(conn)), []byte{0, 0, 0, 2, 4, 4}), true, "refused for its protocol")
 }
 
 func cutOff(t *testing.T, s *sqlite.Store) (all []core.DeviceID) {

@@ -121,6 +121,7 @@ func (v visits) request(ctx context.Context, last *importer, isKnown bool, offer
 	for _, id := range e.photos {
 		offered[id] = true
 	}
+	e.contents.Entries, e.contents.Photos = entriesIn(e.ranges), len(e.photos) // her totals would date her work for a stranger
 	return e, e.addList(isKnown)
 }
 

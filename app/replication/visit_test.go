@@ -2,6 +2,7 @@ package replication_test
 
 import (
 	"errors"
+	"io"
 	"testing"
 	"time"
 
@@ -111,7 +112,42 @@ func TestAnUnknownSourceIsToldNothing(t *testing.T) {
 	done := sure(replication.ImportPlain(t.Context(), founder, first))
 	expect.Len(t, done.Held, 0)
 	expect.Equal(t, done.New, 0)
+	expect.Equal(t, done.Entries, 0, "her totals would date her acceptances")
+	expect.Equal(t, done.Photos, 0)
 	expect.Lacks(t, string(first), string(new(founder.Device())[:]))
+}
+
+func TestAStrangerWhoCallsAHostGetsOnlyARefusal(t *testing.T) {
+	ann := admitted(t, found(t), host)
+	listening := start(t, ann)
+	defer stop(t, listening)
+	who, onlyOwn := []byte{0, 0, 0, 1, 2}, []byte{0, 0, 0, 2, 4, 6}
+	conn := dialLog(t, found(t), listening)
+	defer conn.Close()
+	sure(conn.Write(who))
+	expect.NoError(t, conn.SetReadDeadline(time.Now().Add(5*time.Second)))
+	said, _ := io.ReadAll(conn) // whatever came before the end or the deadline
+	expect.Equal(t, said, onlyOwn)
+}
+
+func TestALeadFetchesFromAHostOnceHeHasHeardOfHer(t *testing.T) {
+	founder := found(t)
+	invitation := invited(t, founder, host)
+	first := must(bundle(t, founder, replication.Exporting{For: &invitation}))
+	tom, ann := admitted(t, founder, lead), join(t, invitation)
+	take(t, ann, first)
+	expect.Equal(t, admissionAt(t, ann, tom), sqlite.AdmissionUnknown)
+	expect.Equal(t, admissionAt(t, tom, ann), sqlite.AdmissionUnknown)
+	carry(t, ann, founder)
+	room(t, ann)
+	listening := start(t, ann)
+	defer stop(t, listening)
+	dialling := start(t, tom, at(ann, listening))
+	defer stop(t, dialling)
+
+	time.Sleep(time.Second) // in which she turns him away
+	carry(t, founder, tom)
+	eventually(t, "he has her room", func() bool { return holds(t, tom, ann) })
 }
 
 func TestHerWorkDoesNotOvertakeARemoval(t *testing.T) {

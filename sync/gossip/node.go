@@ -191,6 +191,9 @@ func (n *Node) member(id oplog.DeviceID) bool {
 func (n *Node) standing(conn *connection) replica.Standing {
 	s := n.config.Admission.Standing(conn.device)
 	if s != replica.Revoked && n.isPartial(n.self) {
+		if s == replica.Unknown && !conn.dialled {
+			return replica.Stranger
+		}
 		return replica.Partial
 	}
 	if s == replica.Unknown && (conn.dialled && n.config.Admission.Standing(n.self) == replica.Unknown || conn.device == n.self) {

@@ -47,6 +47,8 @@ func (e *Engine) judge(l *link, s Standing, why Reason) {
 		}
 	case Revoked:
 		e.refuse(l, WasRevoked)
+	case Stranger:
+		e.refuse(l, OnlyOwn)
 	case Partial:
 		e.showProof(l)
 		if !l.greeted { // without a digest, which would show when anything changes

@@ -40,15 +40,16 @@ type Standing uint8
 
 // The standings.
 const (
-	Unknown Standing = iota // no membership known here: it may show its proof
-	Member                  // an active member
-	Revoked                 // was a member: it is refused
-	Partial                 // a member that gets no logs, or any peer of one: it is refused once its version is known
+	Unknown  Standing = iota // no membership known here: it may show its proof
+	Member                   // an active member
+	Revoked                  // was a member: it is refused
+	Partial                  // a member that gets no logs, or any peer of one: it is refused once its version is known
+	Stranger                 // an unknown device that has dialled a partial one, which cannot check its proof: it is refused at once
 )
 
 // String returns a word for logs.
 func (s Standing) String() string {
-	return name(s, "unknown", "member", "revoked", "partial")
+	return name(s, "unknown", "member", "revoked", "partial", "stranger")
 }
 
 // Reason says why the engine closes a link, or why a peer refused it.

@@ -41,17 +41,16 @@ const maxAnswerPhotos = 8 << 20
 var ErrNoSource = core.Errorf(core.NotAllowed, "This computer only holds your own records, so it cannot give another computer theirs. "+
 	"Ask a recruitment lead or a coordinator for a transfer file.")
 
-// AnswerFor answers a member's list from one snapshot. reader is her computer with seq 0, or an invitation that she has
-// yet to use. Without a list, it answers the last one that [Store.NoteList] was given, or else an empty one.
+// AnswerFor answers a member's list from one snapshot. reader is her computer with seq 0, or her invitation.
+// Without a list, it answers the last one that [Store.NoteList] was given, or else an empty one.
 func (s *Store) AnswerFor(ctx context.Context, reader oplog.Place, held *excerpt.List) (Answer, error) {
 	return get(ctx, s.askEvenIfRemoved, func(a *asking) (_ Answer, err error) {
 		if !a.me.Roles.Has(core.FullRoles) {
 			return Answer{}, ErrNoSource
 		}
-		person, device := a.readerAt(reader)
-		if person.IsZero() {
-			return Answer{}, core.Errorf(core.NotAllowed, "That computer or invitation does not belong to a current member. "+
-				"Ask your Settle registrar (who manages access) for a new invitation.")
+		person, device, err := a.readerAt(ctx, refOf(reader))
+		if err != nil {
+			return Answer{}, err
 		}
 		if held == nil {
 			if held, err = lastListOf(ctx, a, device); err != nil {
@@ -66,15 +65,52 @@ func (s *Store) AnswerFor(ctx context.Context, reader oplog.Place, held *excerpt
 	})
 }
 
-func (a *asking) readerAt(at oplog.Place) (person core.ID, device core.DeviceID) {
-	ref := refOf(at)
-	if actor, isMember := a.sys.ActorOf(ref.Device); ref.Seq == 0 && isMember {
-		return actor.Person, ref.Device
+const askForInvitation = "Ask your Settle registrar (who manages access) for a new invitation."
+
+var (
+	errNoReader        = core.Errorf(core.NotAllowed, "That computer does not belong to a current member. "+askForInvitation)
+	errSpentInvitation = core.Errorf(core.NotAllowed, "Settle cannot save a file for that invitation. It has expired, been withdrawn or "+
+		"been used twice, or its computer has been removed. "+askForInvitation)
+)
+
+// readerAt returns who reads a file for a computer or an invitation. device is zero if the invitation is still open.
+func (a *asking) readerAt(ctx context.Context, ref core.Ref) (person core.ID, device core.DeviceID, err error) {
+	if device = ref.Device; ref.Seq > 0 {
+		if person, device, err = a.holderOf(ctx, ref); err != nil || device.IsZero() {
+			return person, device, err
+		}
 	}
-	if i, ok := a.sys.InvitationByRef(ref); ok && !i.Withdrawn {
-		return i.Person, device
+	actor, isMember := a.sys.ActorOf(device)
+	if !isMember {
+		return core.ID{}, core.DeviceID{}, errNoReader
 	}
-	return person, device
+	return actor.Person, device, nil
+}
+
+// holderOf returns the invited person, and the latest key of the computer that has used their invitation. A removed
+// computer keeps the invitation's key, so it could open the file even if another computer was admitted in its place.
+func (a *asking) holderOf(ctx context.Context, invitation core.Ref) (person core.ID, device core.DeviceID, _ error) {
+	i, isKnown := a.sys.InvitationByRef(invitation)
+	if !isKnown || i.Withdrawn || a.sys.Persons[i.Person] == nil {
+		return person, device, errSpentInvitation
+	}
+	for _, r := range a.sys.Removals() {
+		keys := append([]core.DeviceID{r.Device}, a.sys.EarlierKeys(r.Device)...)
+		if used, err := a.invitedBy(ctx, keys[len(keys)-1]); err != nil || used == invitation {
+			return person, device, cmp.Or(err, error(errSpentInvitation))
+		}
+	}
+	switch i.StateAt(a.now) {
+	case core.InvitationOpen:
+		return i.Person, device, nil
+	case core.InvitationUsed:
+		for next := i.Uses[0]; !next.IsZero(); next = a.owners().successors[next] {
+			device = next
+		}
+		return i.Person, device, nil
+	default:
+		return person, device, errSpentInvitation
+	}
 }
 
 func refOf(at oplog.Place) core.Ref { return core.Ref{Device: core.DeviceID(at.Device), Seq: at.Seq} }

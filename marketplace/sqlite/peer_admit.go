@@ -181,14 +181,15 @@ func (s *Store) Admission(ctx context.Context, id oplog.DeviceID) (Admission, er
 	return admission, err
 }
 
-// AdmissionBy returns what the computer that uses an invitation will be.
+// AdmissionBy returns what the computer that uses an invitation will be. It fails with NotAllowed if no file may be made
+// for the invitation.
 func (s *Store) AdmissionBy(ctx context.Context, invitation oplog.Place) (Admission, error) {
 	return get(ctx, s.askEvenIfRemoved, func(a *asking) (Admission, error) {
-		i, isKnown := a.sys.InvitationByRef(refOf(invitation))
+		person, _, err := a.readerAt(ctx, refOf(invitation))
 		switch {
-		case !isKnown || i.Withdrawn || a.sys.Persons[i.Person] == nil:
-			return AdmissionUnknown, nil
-		case a.sys.Persons[i.Person].Roles.Has(core.FullRoles):
+		case err != nil:
+			return AdmissionUnknown, err
+		case a.sys.Persons[person].Roles.Has(core.FullRoles):
 			return AdmissionMember, nil
 		}
 		return AdmissionPartial, nil

@@ -58,9 +58,10 @@ func envelopeFor(ctx context.Context, store *sqlite.Store, reader oplog.Place, h
 		return nil, folder.ErrTooLarge
 	}
 	e := &exporter{ctx: ctx, store: store, o: o, answer: &answer, ranges: answer.Ranges, attached: sizedItem(itemExcerpt, signed)}
-	if !o.NoPhotos {
-		e.photos = answer.Photos
+	if o.NoPhotos {
+		answer.LeaveOutPhotos()
 	}
+	e.photos = answer.Photos
 	e.contents = newContents(answer.Excerpt.System, key.ID())
 	e.contents.Held, e.contents.Shown, e.contents.Photos = answer.Held, answer.Shown, len(e.photos)
 	e.contents.Entries = uint64(answer.Lacks) + entriesIn(answer.Ranges)

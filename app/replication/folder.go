@@ -81,8 +81,8 @@ func (transfer) Seal(plain []byte, to sqlite.Recipients, envelopes map[oplog.Dev
 	return file.Bytes(), err
 }
 
-func (t transfer) Answer(ctx context.Context, to oplog.DeviceID, made time.Time) (sqlite.Answer, []byte, error) {
-	e, err := envelopeFor(ctx, t.store, oplog.Place{Device: to}, nil, Exporting{})
+func (t transfer) Answer(ctx context.Context, to oplog.DeviceID, made time.Time, withPhotos bool) (sqlite.Answer, []byte, error) {
+	e, err := envelopeFor(ctx, t.store, oplog.Place{Device: to}, nil, Exporting{NoPhotos: !withPhotos})
 	if err != nil {
 		return sqlite.Answer{}, nil, err
 	}

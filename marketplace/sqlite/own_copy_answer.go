@@ -34,6 +34,14 @@ type Answer struct {
 	News []uint64
 }
 
+// LeaveOutPhotos takes the photos out of the answer and its news.
+func (a *Answer) LeaveOutPhotos() {
+	for _, id := range a.Photos {
+		a.News = slices.DeleteFunc(a.News, func(item uint64) bool { return item == binary.BigEndian.Uint64(id[:]) })
+	}
+	a.Photos = nil
+}
+
 // maxAnswerPhotos bounds the bytes of photos in one answer. The next one brings more.
 const maxAnswerPhotos = 8 << 20
 

@@ -35,6 +35,10 @@ func Serves(partialComputers int, hasSentList bool) bool {
 // maxAnswered bounds the envelopes of one file, in bytes. The next file has the rest.
 const maxAnswered = maxFile / 4
 
+// photosUntil is the size beyond which a file's envelopes have no photos. Hosts who are away acknowledge none, so theirs would
+// otherwise crowd other hosts' requests out of every file.
+const photosUntil = maxAnswered / 4
+
 // answer is an envelope without its label.
 type answer struct {
 	sqlite.Answer
@@ -103,7 +107,7 @@ func (p *pass) answers() (all []answer, _ error) {
 		if to.file != nil && to.file.Header.Version < p.here.Version || size > maxAnswered {
 			continue
 		}
-		a, plain, err := p.transfer.Answer(p.ctx, to.device, p.at.UTC().Truncate(time.Second))
+		a, plain, err := p.transfer.Answer(p.ctx, to.device, p.at.UTC().Truncate(time.Second), to.file != nil && size <= photosUntil)
 		switch {
 		case errors.Is(err, sqlite.ErrNoSource): // it is still catching up
 			return nil, nil

@@ -1,6 +1,7 @@
 package folder_test
 
 import (
+	"bytes"
 	"testing"
 	"time"
 
@@ -9,6 +10,7 @@ import (
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/markettest"
 	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/sync/oplog"
 )
@@ -79,6 +81,45 @@ func TestARequestWaitsForAHostWhoseFileHasGone(t *testing.T) {
 	booking := tom.request(room, 0)
 	w.round(tom, hana)
 	expect.Equal(t, hana.stateOf(booking), core.StateRequested)
+}
+
+func TestPhotosForAbsentHostsDoNotCrowdOutARequest(t *testing.T) {
+	for name, haveFiles := range map[string]bool{"their files have gone": false, "their files are still there": true} {
+		t.Run(name, func(t *testing.T) {
+			w, sue, _, hana := newScheme(t)
+			var absent []*laptop
+			for range 4 { // her photos for 3 would fill a file
+				absent = append(absent, w.join(sue.invite(members.InvitePerson{Person: hana.person()})).use())
+			}
+			w.converge(w.all...)
+			if !haveFiles {
+				clear(w.cloud)
+			}
+			var room core.ID
+			for n := range 24 {
+				if n%6 == 0 {
+					room = hana.listRoom()
+				}
+				jpeg := append([]byte("\xff\xd8\xff"), bytes.Repeat([]byte{byte(n)}, 250<<10)...)
+				hana.do(rooms.AddPhoto{Room: room, Photo: must(hana.PutPhoto(t.Context(), jpeg)), Width: 800, Height: 600, Size: len(jpeg)})
+			}
+			w.converge(hana, sue)
+			booking := sue.request(room, 0)
+			w.round(sue)
+			w.round(absent...)
+			for _, c := range absent {
+				expect.Equal(t, c.stateOf(booking), core.StateRequested)
+			}
+
+			for range absent {
+				w.wait(time.Hour)
+				w.converge(w.all...)
+			}
+			for _, c := range absent {
+				expect.Len(t, must(c.MissingBlobs(t.Context(), 100)), 0, "once she is back")
+			}
+		})
+	}
 }
 
 func TestAHostWithWholeLogsUploadsWhatOnlySheHasAndDropsTheRest(t *testing.T) {

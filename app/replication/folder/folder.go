@@ -30,7 +30,7 @@ type Transfer interface {
 	// Write writes everything but the end item. A header without heads is written alone.
 	Write(ctx context.Context, w io.Writer, h Header, entries []oplog.Range, photos []core.BlobID, withList bool) error
 	// Answer returns the same for the envelope that answers a partial computer's last list.
-	Answer(ctx context.Context, to oplog.DeviceID, made time.Time) (sqlite.Answer, []byte, error)
+	Answer(ctx context.Context, to oplog.DeviceID, made time.Time, withPhotos bool) (sqlite.Answer, []byte, error)
 
 	// ReadHeader fails with ErrNewer for a later format.
 	ReadHeader(file []byte) (Header, error)

@@ -8,8 +8,11 @@ import (
 // MayKeep reports whether a member's computer gets all that it needs to keep a host's calendar or a volunteer's offer.
 // owner is zero for a room without a host.
 func MayKeep(v command.View, keeper core.Actor, owner core.ID) bool {
-	return keeper.Roles.Has(core.FullRoles) || isSamePerson(v, keeper.Person, owner)
+	return MayKeepAs(keeper.Roles, isSamePerson(v, keeper.Person, owner))
 }
+
+// MayKeepAs is [MayKeep] for a screen, which has no view.
+func MayKeepAs(roles core.Roles, isOwner bool) bool { return roles.Has(core.FullRoles) || isOwner }
 
 // HasDutiesFor reports whether this computer may have duties for a host's or volunteer's records. A partial one may have a
 // stale part of someone else's, and its hand-over would beat a colleague's cover.

@@ -11,6 +11,7 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/query"
 	"settle.example/settle/marketplace/rooms"
 )
@@ -56,7 +57,7 @@ func (s *roomPage) successors() []query.ComputerRow {
 			continue
 		}
 		owner := s.owners[c.Person]
-		mayKeep := owner.Roles.Has(core.FullRoles) || c.Person == s.d.HostPerson()
+		mayKeep := members.MayKeepAs(owner.Roles, c.Person == s.d.HostPerson())
 		if mayKeep && (c.Person == s.desk.Me().Person || c.AlwaysOn && owner.Org == s.d.Facts.HostOrg) {
 			all = append(all, c)
 		}

@@ -8,6 +8,7 @@ import (
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/volunteers"
 )
@@ -107,8 +108,10 @@ func (d *desk) calendarsDue(person, successor core.ID) (due []command.Command) {
 		return nil
 	}
 	to := d.me.Device
-	if theirs := d.activeComputersOf(successor); len(theirs) > 0 && d.sys.Persons[successor].Roles.Has(core.FullRoles) {
-		to = theirs[0]
+	if theirs := d.activeComputersOf(successor); len(theirs) > 0 {
+		if next, _ := d.sys.ActorOf(theirs[0]); members.MayKeep(d, next, core.ID{}) { // whoever owns them
+			to = theirs[0]
+		}
 	}
 	for _, kept := range keep[[]command.KeptRecords](d)(d.index.KeptOn(d.computersOf(person))) {
 		for _, id := range kept.Rooms {

@@ -124,7 +124,7 @@ func (p peopleData) Invitation(ctx context.Context, c members.InvitePerson, at [
 		Grouped: identity.GroupCode(code),
 		Bundle: func(ctx context.Context, path string, progress func(done, total int)) (string, error) {
 			c, err := replication.Export(ctx, p.Store, path, replication.Exporting{For: &replication.Invitation{Invitation: i, Text: code}, Replace: true, Progress: progress})
-			return exportSummary(c, path), err
+			return exportSummary(c.Contents, path), err
 		},
 	}, nil
 }

@@ -187,7 +187,7 @@ func (f *firstRun) ReadBundle(ctx context.Context, file string, progress func(do
 func (f *firstRun) SaveBundle(ctx context.Context, folder string, progress func(done, total int)) (string, error) {
 	file := filepath.Join(folder, "settle-joining-"+time.Now().Format("2006-01-02-150405")+ui.FileExtension)
 	c, err := replication.Export(ctx, f.a.store, file, replication.Exporting{Progress: progress})
-	return exportSummary(c, file), err
+	return exportSummary(c.Contents, file), err
 }
 
 // AddAddress adds where the system can be reached.

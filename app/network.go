@@ -200,16 +200,8 @@ func (n network) Export(ctx context.Context, file string, what sharing.Bundle, p
 		}
 		o.Since = &theirs
 	}
-	isPartial, err := n.a.store.IsPartial(ctx)
-	if err != nil {
-		return "", err
-	}
-	c, err := replication.Export(ctx, n.a.store, file, o)
-	said := exportSummary(c, file)
-	if isPartial {
-		said += " " + computer.WhoImportsOwnFile
-	}
-	return said + " " + computer.UntilFileReturns, err
+	saved, err := replication.Export(ctx, n.a.store, file, o)
+	return exportSummary(saved.Contents, file) + " " + saved.WhoCanOpen + " " + computer.UntilFileReturns, err
 }
 
 // exportSummary summarises an exported bundle.

@@ -6,6 +6,7 @@ import (
 	"io"
 
 	"settle.example/settle/app/replication/folder"
+	"settle.example/settle/marketplace/computer"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/sync/identity"
@@ -36,6 +37,22 @@ func audienceOf(ctx context.Context, store *sqlite.Store, o Exporting) (to audie
 		to.Recipients, err = readersOf(ctx, store)
 	}
 	return to, cmp.Or(err, checkCount(to.Recipients))
+}
+
+// describe says who can open the file.
+func (to audience) describe(self oplog.DeviceID, o Exporting) string {
+	isForOne := to.only != oplog.Place{}
+	switch {
+	case isForOne && o.For != nil:
+		return "It is only for the person you invited, and can only be opened with their invitation."
+	case isForOne:
+		return "Only the computer that you are replying to can open it."
+	case o.For != nil:
+		return "The person you invited can open it. So can leads, coordinators, registrars, guardians and always-on computers."
+	case to.members[self] == sqlite.AdmissionPartial:
+		return computer.WhoImportsOwnFile
+	}
+	return "Only computers that have joined this system can open it."
 }
 
 func (to *audience) addHolder(ctx context.Context, store *sqlite.Store, i *Invitation) error {

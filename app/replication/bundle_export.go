@@ -32,22 +32,28 @@ type Exporting struct {
 	Progress Progress
 }
 
+// Exported is a bundle that has been saved.
+type Exported struct {
+	Contents
+	WhoCanOpen string // in sentences, for the user
+}
+
 // Export writes a bundle and syncs it to disk. A cancelled export leaves no file. It fails with Refused if the file
 // exists and Replace is false, and with Unavailable if the write fails.
-func Export(ctx context.Context, store *sqlite.Store, file string, o Exporting) (Contents, error) {
+func Export(ctx context.Context, store *sqlite.Store, file string, o Exporting) (Exported, error) {
 	to, err := audienceOf(ctx, store, o)
 	if err != nil {
-		return Contents{}, err
+		return Exported{}, err
 	}
 	if _, err := os.Lstat(file); err == nil && !o.Replace {
-		return Contents{}, core.Errorf(core.Refused, "A file with that name already exists. Choose another name.")
+		return Exported{}, core.Errorf(core.Refused, "A file with that name already exists. Choose another name.")
 	}
 	const full = "The transfer file could not be saved. Check that the USB stick is plugged in, has enough space and is " +
 		"not read-only. Then try again."
 	part := file + ".part"
 	out, err := os.OpenFile(part, os.O_CREATE|os.O_TRUNC|os.O_WRONLY, 0o600)
 	if err != nil {
-		return Contents{}, unreadable(err, full)
+		return Exported{}, unreadable(err, full)
 	}
 	c, err := exportTo(ctx, store, out, to, o)
 	if err == nil {
@@ -62,10 +68,10 @@ func Export(ctx context.Context, store *sqlite.Store, file string, o Exporting) 
 	if err != nil {
 		err = errors.Join(err, ignoreMissing(os.Remove(part)))
 		if failed, ok := errors.AsType[*fs.PathError](err); ok {
-			return Contents{}, unreadable(failed, full)
+			return Exported{}, unreadable(failed, full)
 		}
 	}
-	return c, err
+	return Exported{c, to.describe(oplog.DeviceID(store.Device()), o)}, err
 }
 
 func ignoreMissing(err error) error {

@@ -26,7 +26,7 @@ func bundle(t testing.TB, s *sqlite.Store, o replication.Exporting) (string, rep
 	if err != nil {
 		t.Fatal(err)
 	}
-	return file, c
+	return file, c.Contents
 }
 
 func take(t testing.TB, s *sqlite.Store, file string) replication.Imported {

@@ -41,22 +41,12 @@ func (c *BundleExportCmd) Run(e *cli.Env) error {
 		if err != nil {
 			return err
 		}
-		isPartial, err := s.IsPartial(e.Ctx)
-		if err != nil {
-			return err
-		}
 		return e.Answer(struct {
 			File    string `json:"file"`
 			Entries uint64 `json:"entries"`
 			Photos  int    `json:"photos"`
 		}{c.File, saved.Entries, saved.Photos}, func(p *cli.Paper) {
-			p.Printf("The transfer file %s contains %s. Only computers that have joined this system can open it.\n", cli.OneLine(c.File), entriesAndPhotos(int(saved.Entries), saved.Photos))
-			if isPartial {
-				p.Printf("%s\n", computer.WhoImportsOwnFile)
-			}
-			if c.For != "" {
-				p.Printf("The person you invited can also open it.\n")
-			}
+			p.Printf("The transfer file %s contains %s. %s\n", cli.OneLine(c.File), entriesAndPhotos(int(saved.Entries), saved.Photos), saved.WhoCanOpen)
 		})
 	})
 }

@@ -96,6 +96,11 @@ var peopleRefusals = refusals{
 
 var noticeRefusals = refusals{
 	"to choose the always-on computer": func(s *fixture.Refusal) { s.No(s.Lead, members.NameNode{Device: s.Lead.ID}).By(s.Founder) },
+	"first give them the always-on role": func(s *fixture.Refusal) {
+		s.No(s.Founder, members.NameNode{Device: s.Host.ID})
+		host := s.System().Persons[s.Host.Person]
+		s.Do(s.Founder, members.ChangeRoles{Person: host.ID, Org: host.Org, Roles: host.Roles | core.RoleAlwaysOn}).Again()
+	},
 	"no longer has tasks for them": func(s *fixture.Refusal) {
 		message := arrivals.RecordMessage{Arrival: s.OtherArrival, Topic: arrivals.MessageCall}
 		s.May(s.Lead, message)

@@ -93,6 +93,16 @@ func (x memoryIndex) LandingSince(at core.Instant) ([]core.ID, error) {
 	return ids, nil
 }
 
+func (x memoryIndex) ArrivalsOf(person core.ID) (all []command.OpenArrival, _ error) {
+	open, err := x.LandingSince(0)
+	for _, id := range slices.Backward(open) {
+		if a := x.r.arrivals[id]; person == a.Lead() || person == a.Pastoral() {
+			all = append(all, command.OpenArrival{ID: id, Lead: a.Lead(), Pastoral: a.Pastoral(), Org: a.Facts.Org})
+		}
+	}
+	return all, err
+}
+
 func (x memoryIndex) Colleagues() ([]core.ID, error) {
 	return idsWhere(x.r.arrivals, func(a *core.Arrival) bool { return !a.Closed && a.Resident }), nil
 }

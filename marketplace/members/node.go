@@ -1,6 +1,7 @@
 package members
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 	"time"
@@ -88,7 +89,8 @@ func (c NameNode) Decide(v command.View) ([]core.Draft, error) {
 	if org, named := sys.NamedFor(c.Device); named && c.Stop {
 		owner.Org, member = org, true
 	}
-	switch named := sys.NodeOf(owner.Org, core.DateOf(v.Now())).Device == c.Device; {
+	named := sys.NodeOf(owner.Org, core.DateOf(v.Now())).Device == c.Device
+	switch {
 	case !v.Actor().Roles.Has(core.RoleRegistrar):
 		return nil, core.Errorf(core.NotAllowed, "Ask your Settle registrar (who manages access) to choose the always-on computer. "+
 			"Only a registrar can do this.")
@@ -98,11 +100,31 @@ func (c NameNode) Decide(v command.View) ([]core.Draft, error) {
 		return []core.Draft{{Fact: &core.NodeNamed{System: sys.ID, Org: owner.Org}}}, nil
 	case c.Stop:
 		return nil, nil
-	case named:
-		return giveNodeRole(sys, sys.Persons[owner.Person]), nil
 	}
-	naming := []core.Draft{{Fact: &core.NodeNamed{System: sys.ID, Org: owner.Org, Device: c.Device}}}
-	return append(naming, giveNodeRole(sys, sys.Persons[owner.Person])...), nil
+	role := giveNodeRole(sys, sys.Persons[owner.Person])
+	if len(role) > 0 {
+		if err := refuseHelper(v.Index(), owner.Person); err != nil {
+			return nil, err
+		}
+	}
+	if named {
+		return role, nil
+	}
+	return append([]core.Draft{{Fact: &core.NodeNamed{System: sys.ID, Org: owner.Org, Device: c.Device}}}, role...), nil
+}
+
+// refuseHelper keeps every other booking from a real host, volunteer or pastoral contact. Former ones count too.
+func refuseHelper(x command.Index, person core.ID) error {
+	homes, errHomes := x.HomesOf(person)
+	rooms, errRooms := x.RoomsOf(person)
+	offers, errOffers := x.OffersBy(person)
+	guests, errGuests := x.ArrivalsOf(person)
+	if err := cmp.Or(errHomes, errRooms, errOffers, errGuests); err != nil || len(homes)+len(rooms)+len(offers)+len(guests) == 0 {
+		return err
+	}
+	return core.Errorf(core.Refused, "This computer belongs to a host, volunteer or pastoral contact. "+
+		"An always-on computer holds every booking, so choose another computer. "+
+		"If they should have every booking, first give them the always-on role with settlectl member roles.")
 }
 
 // NodeToHandTo returns the named node if this device should hand it a calendar or offer. That happens once, so a record

@@ -21,7 +21,7 @@ func TestARegistrarIsAskedAboutANodeThatJoinsAgain(t *testing.T) {
 		w.do(s, members.PlaceNode{Addresses: []string{"node.example:7946"}})
 		storetest.Exchange(t, w.registrar, s)
 	}
-	w.do(w.registrar, members.NameNode{Device: storetest.Must(w.first.Me(t.Context())).Device})
+	w.do(w.registrar, namedAsBefore{w.first.Device()})
 	tasks := func() []command.Task {
 		return slices.DeleteFunc(storetest.Must(w.registrar.Today(t.Context())).Tasks, func(t command.Task) bool { return t.Kind != "name_node" })
 	}
@@ -74,8 +74,8 @@ func TestAnEarlierNodeGetsItsRoleOnceAndQuietly(t *testing.T) {
 	p.Share()
 	expect.Equal(t, rolesOn(t, p.Host), helper)
 
-	p.Do(p.Founder, members.NameNode{Device: p.Host.Device()}) // it is already named
-	expect.Equal(t, rolesOn(t, p.Host), helper|core.RoleAlwaysOn)
+	p.WantRefused(p.Founder, members.NameNode{Device: p.Host.Device()}, "member roles") // although it is already named
+	p.Do(p.Founder, members.ChangeRoles{Person: p.Person(p.Host), Org: "RA2", Roles: helper | core.RoleAlwaysOn})
 	p.Do(p.Founder, members.NameNode{Device: p.Host.Device(), Stop: true})
 	expect.Equal(t, rolesOn(t, p.Host), helper|core.RoleAlwaysOn)
 	p.Do(p.Founder, members.NameNode{Device: p.Lead.Device()})
@@ -103,7 +103,7 @@ func TestAVolunteerWhosePCIsTheNodeIsStillAPerson(t *testing.T) {
 	vic := storetest.Invite(t, registrar, clock, t.TempDir(), "Vic Wheel", "RA2", core.RoleVolunteer)
 	storetest.ExchangeAll(t, registrar, vic)
 	storetest.Do(t, vic, volunteers.MakeOffer{Facts: core.OfferFacts{Kind: core.OfferBuddy, Capacity: 1}})
-	storetest.Do(t, registrar, members.NameNode{Device: vic.Device()})
+	storetest.Do(t, registrar, namedAsBefore{vic.Device()})
 	storetest.ExchangeAll(t, registrar, vic)
 	expect.Equal(t, rolesOn(t, vic), core.RoleVolunteer|core.RoleAlwaysOn)
 	for _, m := range storetest.Must(registrar.Members(t.Context())) {

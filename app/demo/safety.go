@@ -24,7 +24,7 @@ func (s *stage) approvals() {
 	all := usual.Host | usual.Driver
 	approve := func(day int, by string, checks safety.Checks, on int, names ...string) {
 		s.act(day, 14, by, func() command.Command {
-			c := safety.Approve{Checks: checks, On: s.date(on)}
+			c := safety.Approve{Checks: checks, On: s.date(on), AllHomes: true}
 			for _, name := range names {
 				c.People = append(c.People, s.persons[name])
 			}

@@ -39,7 +39,7 @@ func (y *year) beginSafety() {
 
 func (y *year) approve(by, c *colleague, on core.Date) {
 	y.Later()
-	done, err := y.do(by, safety.Approve{People: []core.ID{c.d.Person}, Checks: safety.AllChecks, On: on})
+	done, err := y.do(by, safety.Approve{People: []core.ID{c.d.Person}, Checks: safety.AllChecks, On: on, AllHomes: true})
 	if err == nil && len(done.Refs) > 0 {
 		c.approvals = append(c.approvals, approval{done.Refs[0], core.DateOf(on.Time().AddDate(2, 0, 0))})
 	}
@@ -92,7 +92,7 @@ func (y *year) checkIn(n *newcomer, safe bool) {
 	if host := y.hostOf(n.booking); y.here(host) {
 		y.try(host, answers)
 	}
-	if answers.From = core.SideGuest; !safe {
+	if answers.From, answers.Guest = core.SideGuest, n.id; !safe {
 		answers.Safe, answers.Going = core.WishNo, safety.GoingBadly
 	}
 	if y.try(y.leadOf(n.org), answers) {

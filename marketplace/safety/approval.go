@@ -214,7 +214,8 @@ type Approve struct {
 	People   []core.ID
 	Checks   Checks
 	On       core.Date // zero is today
-	Room     core.ID   // in the home that was seen; zero is every home that they have now
+	Room     core.ID   // in the home that was seen; a host with several homes needs this or AllHomes
+	AllHomes bool      // every home that they have now was seen
 	Withdraw bool      // the checks were recorded by mistake
 	// OnlyNewer skips a check that was withdrawn, or made on or after On. So an old list cannot bring a check back, or
 	// pass a visit on to another home.
@@ -312,8 +313,13 @@ func (c Approve) homes(d *desk, person core.ID, list checkList) (places []place,
 			return nil, core.Errorf(core.Invalid, "Select one of %s’s own rooms.", d.personName(person)).On("room")
 		}
 	}
+	var homes []place
 	for _, r := range rooms {
-		places = with(places, placeOf(r), d.houseOf(r))
+		places, homes = with(places, placeOf(r), d.houseOf(r)), with(homes, placeOf(r))
+	}
+	if len(homes) > 1 && c.Checks&CheckHome != 0 && !c.AllHomes && !c.Withdraw {
+		return nil, core.Errorf(core.Refused, "%s has %d homes, and each home needs its own visit. Record this host’s checks separately, "+
+			"and select the home that was visited (in settlectl, use --room).", d.personName(person), len(homes))
 	}
 	for _, made := range list { // an earlier visit may be recorded under another name for the same home
 		same := c.Room.IsZero() || d.isAt(rooms[0], made.place)

@@ -616,7 +616,7 @@ var safetyDraws = []commandDraw{
 		return policy
 	}).repeated(2),
 	draw(func(s *scene) safety.Approve {
-		return safety.Approve{People: []core.ID{s.aMember().id}, Checks: safety.AllChecks, Withdraw: s.chance(30)}
+		return safety.Approve{People: []core.ID{s.aMember().id}, Checks: safety.AllChecks, AllHomes: true, Withdraw: s.chance(30)}
 	}).repeated(3),
 	draw(func(s *scene) safety.StopPlacements {
 		s.involveTrust("RXX")

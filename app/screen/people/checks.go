@@ -63,7 +63,7 @@ func (s *screen) askChecks(people []safety.Approval, homes []safety.Home, done f
 			return c.Label()
 		}
 	} else {
-		hint = "Settle only records the checks that each person needs. A home visit counts for all of a host’s current homes."
+		hint = "Settle only records the checks that each person needs."
 	}
 	checks := newCheckGroup(offered, label)
 	day := xwidget.NewDateField(nil)
@@ -86,7 +86,7 @@ func (s *screen) askChecks(people []safety.Approval, homes []safety.Home, done f
 			err = xwidget.ErrNoDay
 		}
 		id, chosen := room()
-		c := safety.Approve{Checks: checksIn(checks), On: ui.DateOf(on), Room: id}
+		c := safety.Approve{Checks: checksIn(checks), On: ui.DateOf(on), Room: id, AllHomes: len(homes) > 1 && chosen && id.IsZero()}
 		ok := dayField.Check(err) && chosen
 		if ok && c.Checks != 0 && c.On <= s.today() && len(people) > slowToSave {
 			s.desk.Toast("Saving the checks for "+who+". This may take a few seconds.", nil)

@@ -19,7 +19,7 @@ type ApproveCmd struct {
 	People   []string  `arg:"" name:"person" help:"The IDs of the hosts or volunteers. You can enter just the first 6 characters."`
 	Checks   []string  `required:"" placeholder:"CHECK" help:"The checks that were made, separated by commas: ${checks}."`
 	On       core.Date `year:"past" xor:"on" placeholder:"DATE" help:"The date the checks were made. Default: today."`
-	Room     string    `placeholder:"ROOM" help:"A room in the home that was seen. Default: every home that the host has now."`
+	Room     string    `placeholder:"ROOM" help:"A room in the home that was seen. You need this if the host has more than one home. With --withdraw, the default is every home."`
 	Withdraw bool      `xor:"on" help:"Withdraw these checks, if they were recorded by mistake."`
 }
 

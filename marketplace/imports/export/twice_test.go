@@ -223,7 +223,7 @@ func (h *playthrough) stop(_ *guest, place *home, n int) {
 	if h.note("About the host of %s", place.street); n < 4 {
 		h.try(safety.StopPlacements{Subject: h.hostOf(place)})
 	} else {
-		h.try(safety.Approve{People: []core.ID{h.hostOf(place)}, Checks: safety.AllChecks})
+		h.try(safety.Approve{People: []core.ID{h.hostOf(place)}, Checks: safety.AllChecks, AllHomes: true})
 	}
 }
 
@@ -412,7 +412,7 @@ func (h *playthrough) loadAnswering(kind intake.Kind, name, text string) {
 	}
 	for _, change := range plan.Changes {
 		if strings.Contains(change.String(), "record their home visit again") {
-			h.do(safety.Approve{People: []core.ID{h.hostOf(&home{room: change.Subject})}, Checks: safety.AllChecks})
+			h.do(safety.Approve{People: []core.ID{h.hostOf(&home{room: change.Subject})}, Checks: safety.AllChecks, AllHomes: true})
 		}
 	}
 }

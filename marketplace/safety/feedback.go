@@ -29,7 +29,7 @@ func (g Going) Label() string {
 type Answers struct {
 	Booking core.ID
 	From    core.Side
-	Guest   core.ID // of a shared room; zero is the first
+	Guest   core.ID // needed for a guest's answers about a shared room
 	Safe    core.Wish
 	Going   Going
 	Again   core.Wish
@@ -42,7 +42,8 @@ func (c Answers) Decide(v command.View) ([]core.Draft, error) {
 		if err != nil {
 			return err
 		}
-		c.Guest = cmp.Or(c.Guest, b.Guests()[0])
+		var unnamed error
+		c.Guest, unnamed = whichGuest(b, c.Guest)
 		if err := cmp.Or(c.check(b), d.mayAnswer(r, b, c.From)); err != nil {
 			return err
 		}
@@ -53,6 +54,13 @@ func (c Answers) Decide(v command.View) ([]core.Draft, error) {
 		m := d.matterOfBooking(r, b, otherSide(c.From))
 		if len(d.readersFor(m.org, m.hidden)) == 0 {
 			return core.Errorf(core.Refused, "These answers have not been saved. %s", d.nobodyCanRead(&m))
+		}
+		if unnamed != nil && c.From == core.SideGuest {
+			if c.Safe != core.WishNo {
+				return unnamed
+			}
+			d.raise(m, "", "One of the guests said that they do not feel safe there.") // this must not wait for a name
+			return nil
 		}
 		d.addAnswers(&m, fields{
 			fieldAct: actAnswers, fieldFrom: digits(c.From), fieldGuests: idLines(c.Guest),
@@ -69,6 +77,14 @@ func (c Answers) Decide(v command.View) ([]core.Draft, error) {
 		}
 		return nil
 	})
+}
+
+// whichGuest returns the guest who was named, or else the first. The error says that this would be a guess.
+func whichGuest(b *core.Booking, named core.ID) (_ core.ID, err error) {
+	if named.IsZero() && len(b.Guests()) > 1 {
+		err = core.Errorf(core.Refused, "This room is shared. Select the guest who answered (in settlectl, use --guest).")
+	}
+	return cmp.Or(named, b.Guests()[0]), err
 }
 
 func (c Answers) check(b *core.Booking) error {

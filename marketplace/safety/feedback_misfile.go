@@ -12,7 +12,7 @@ import (
 // or lifts a stop.
 type MisfileAnswers struct {
 	Booking core.ID
-	Guest   core.ID      // of a shared room; zero is the first
+	Guest   core.ID      // needed for a shared room
 	At      core.Instant // when they were recorded; zero is the latest that still count
 }
 
@@ -33,9 +33,12 @@ func (c MisfileAnswers) Decide(v command.View) ([]core.Draft, error) {
 			return core.Errorf(core.NotAllowed, "Only a lead at the guest’s trust or a coordinator can correct "+
 				"a guest’s answers, and they must not be the host.")
 		}
+		if c.Guest, err = whichGuest(b, c.Guest); err != nil {
+			return err
+		}
 		f, m := d.feedback(r, b), d.matterOfBooking(r, b, core.SideHost)
 		for i, a := range slices.Backward(f.Given) {
-			if a.speaker() == cmp.Or(c.Guest, b.Guests()[0]) && !a.Misfiled && a.At == cmp.Or(c.At, a.At) {
+			if a.speaker() == c.Guest && !a.Misfiled && a.At == cmp.Or(c.At, a.At) {
 				m.org = f.sources[i].org // the guest may have changed trust since
 				d.addAnswers(&m, fields{fieldAct: actMisfile, fieldText: idLines(f.sources[i].event)})
 				return nil

@@ -79,7 +79,7 @@ func (c FollowUpHost) Decide(v command.View) ([]core.Draft, error) {
 // FollowUpGuest is [FollowUpHost] for a guest's answers.
 type FollowUpGuest struct {
 	Booking core.ID
-	Guest   core.ID // of a shared room; zero is the first
+	Guest   core.ID // needed for a shared room
 }
 
 // Decide implements [command.Command].
@@ -100,7 +100,10 @@ func (d *desk) followUp(whose Answers) error {
 	}
 	who := "host"
 	if whose.From == core.SideGuest {
-		who, whose.Guest = "guest", cmp.Or(whose.Guest, b.Guests()[0])
+		who = "guest"
+		if whose.Guest, err = whichGuest(b, whose.Guest); err != nil {
+			return err
+		}
 	}
 	complaint := d.feedback(r, b).openComplaint(whose.speaker())
 	if complaint.IsZero() {

@@ -17,7 +17,7 @@ type FeedbackCmd struct {
 	Safe  string       `enum:",yes,no" default:"" placeholder:"yes|no" help:"Do they feel safe? Answering no opens a safety incident."`
 	Going safety.Going `enum:",well,ok,badly" default:"" placeholder:"well|ok|badly" help:"How is the stay going?"`
 	Again string       `enum:",yes,no" default:"" placeholder:"yes|no" help:"Would they do it again?"`
-	Guest string       `placeholder:"ARRIVAL" help:"The ID of the guest who answered, if the room is shared. Default: the first guest."`
+	Guest string       `placeholder:"ARRIVAL" help:"The ID of the guest who answered. You need this if the room is shared. Without it, --safe no opens the incident but saves no answers."`
 
 	FollowedUp bool `help:"Record that you have spoken to a host who gave unhappy answers. For a guest, add --from guest."`
 	Misfiled   bool `help:"With --from guest, mark their latest answers as recorded by mistake. This does not close an incident or resume placements."`
@@ -43,12 +43,16 @@ func (c *FeedbackCmd) Run(e *cli.Env) error {
 	if !c.FollowedUp && !c.Misfiled && (c.From == "" || c.Safe == "") {
 		return cli.UsageError{Err: errors.New("to record answers, enter both --from and --safe")}
 	}
-	return c.showFeedbackAfter(e, func(s *sqlite.Store, id core.ID) (_ command.Command, err error) {
+	unnamed := false
+	err := c.showFeedbackAfter(e, func(s *sqlite.Store, id core.ID) (_ command.Command, err error) {
 		answers := safety.Answers{
 			Booking: id, From: sideFlag{c.From}.side(), Safe: wishNamed[c.Safe], Going: c.Going, Again: wishNamed[c.Again],
 		}
 		if c.Guest != "" {
 			answers.Guest, err = e.Arrival(s, c.Guest)
+		} else if answers.From == core.SideGuest && answers.Safe == core.WishNo {
+			b, unread := s.BookingDetail(e.Ctx, id) // that must not stop the report
+			unnamed = unread == nil && len(b.Fold.Guests()) > 1
 		}
 		switch {
 		case c.Misfiled:
@@ -60,6 +64,10 @@ func (c *FeedbackCmd) Run(e *cli.Env) error {
 		}
 		return safety.FollowUpHost{Booking: id}, err
 	})
+	if err == nil && unnamed {
+		e.Say("The safety incident has been saved. This room is shared, so run the command again with --guest to save the answers.")
+	}
+	return err
 }
 
 // bookChoiceCmd records what a guest said after seeing the room.

@@ -205,6 +205,7 @@ type Journey struct {
 	Colleague bool         // see [RecordColleague]
 
 	Closed      bool      // their record is
+	Erased      bool      // their details are
 	Followed    bool      // their stay did not end before [JourneyInput.Upgraded]
 	HostedUntil core.Date // the end of their last stay that was confirmed in Settle or arranged outside it; zero unless Followed
 	Heard       core.Date // the last call with them, or email from them, since they landed; zero if there is none

@@ -24,7 +24,7 @@ func JourneyOf(in JourneyInput) (Journey, error) {
 		Arrival: a.ID, Org: a.Facts.Org, Lands: a.Facts.At, Today: today, Home: a.Journey.Home, Days: map[string]core.Date{}, Begun: a.JourneyBegun(),
 		Stopped: a.Closed || today > a.Facts.At.Date()+guests.JourneyLasts, Short: in.Template.IsShort(), InUK: a.InUK(),
 		MayTick: a.LookedAfterBy(in.System, in.Reader, today), Leads: in.System.ActsFor(in.Reader, a.Facts.Org, today),
-		Closed: a.Closed,
+		Closed: a.Closed, Erased: a.Erased,
 	}}
 	if a.Resident { // they have no first year, so help is followed for as long as their details are kept
 		p.Colleague, p.Stopped = true, a.Closed || a.Erased || today > a.Facts.KeptUntil(in.System)

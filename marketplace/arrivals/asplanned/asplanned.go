@@ -227,7 +227,7 @@ func withPickups(ctx context.Context, src Source, all []Event, only []core.ID, n
 			return o.Kind == p.Kind && o.Pairing != p.Pairing && (o.State == p.State || o.State == core.PairingDone)
 		})
 		noShow := slices.ContainsFunc(a.Bookings, func(b bookings.BookingRow) bool { return b.State == core.StateNoShow })
-		if a.At.IsZero() || otherDriver || noShow || a.Closed || a.PickupArranged || p.Clearance.Stopped || !p.Lands.IsZero() {
+		if a.At.IsZero() || otherDriver || noShow || a.Closed || a.Erased || a.PickupArranged || p.Clearance.Stopped || !p.Lands.IsZero() {
 			e.Doubt = "The plans may have changed after this pickup was agreed."
 		} else if slices.ContainsFunc(a.Bookings, func(b bookings.BookingRow) bool { return !b.ArrivedOn.IsZero() }) {
 			e.Doubt = "Their arrival was recorded without this pickup."

@@ -7,6 +7,7 @@ import (
 
 	"settle.example/settle/app/ui/uitest/smallscheme"
 	"settle.example/settle/internal/test/expect"
+	"settle.example/settle/marketplace/amend"
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/arrivals/asplanned"
 	"settle.example/settle/marketplace/bookings"
@@ -85,6 +86,7 @@ func TestWhatIsLeftUnticked(t *testing.T) {
 		"a taxi":             {func(g *guest) { g.Do(g.lead, arrivals.Arrange{Arrival: g.id, Gap: core.GapPickup}) }, "1 pickup"},
 		"a stopped host":     {func(g *guest) { g.Do(g.lead, safety.StopPlacements{Subject: g.host}) }, "1 arrival"},
 		"a later landing":    {func(g *guest) { g.ChangeGuest(g.id, func(f *core.ArrivalFacts) { f.At += 3 * 24 * 3600 }) }, "1 arrival and 1 pickup"},
+		"an erased guest":    {func(g *guest) { g.Do(g.lead, amend.EraseSubject{Subject: g.id}) }, "1 arrival and 1 pickup"},
 		"a proposed change":  {func(g *guest) { g.on(1).Do(g.lead, bookings.ProposeChange{Booking: g.bed, Week: 100_00}) }, "1 arrival"},
 	} {
 		t.Run(name, func(t *testing.T) {

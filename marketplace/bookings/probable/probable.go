@@ -101,6 +101,9 @@ func BookingDoubt(b *bookings.BookingDetail) string {
 
 // Doubt gives any other reason to think that the guests did not move in. That nobody has phoned them is not one.
 func (s *Stay) Doubt() string {
+	if slices.ContainsFunc(s.Journeys, func(j *arrivals.Journey) bool { return j.Erased }) { // so is anything that would raise a doubt
+		return "The guest’s details have been erased."
+	}
 	if s.isOwn() {
 		return cmp.Or(s.landingDoubt(), s.silenceDoubt())
 	}

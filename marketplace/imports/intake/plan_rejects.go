@@ -61,7 +61,7 @@ func (p *Plan) eachReject(row func([]string)) {
 	rows := slices.Clone(p.Rejected)
 	slices.SortStableFunc(rows, func(a, b Reject) int { return a.Line - b.Line })
 	for _, r := range rows {
-		row(withReason(p.written(r), old, r.Reason))
+		row(withReason(p.spelledOut(r.Line, p.written(r)), old, r.Reason))
 	}
 }
 
@@ -96,6 +96,83 @@ func (p *Plan) written(r Reject) []string {
 		}
 	}
 	return cells
+}
+
+// spelledOut adds to a row's cells what the list's titles, other rows and answers said of them, because the file has none of those.
+func (p *Plan) spelledOut(line int, cells []string) []string {
+	at, ok := slices.BinarySearchFunc(p.table.Rows, line, func(row Row, line int) int { return row.Line - line })
+	if !ok {
+		return cells
+	}
+	cells = slices.Clone(cells)
+	r := newReader(p.table, p.Reading, nil, &p.table.Rows[at])
+	for key := range p.mapping {
+		i, ok := r.column(key)
+		if !ok || r.read.all[key] != "" || r.text(key) == "" {
+			continue
+		}
+		switch field, _, _ := strings.Cut(key, ":else"); {
+		case kindOfKey[field] == isMoment:
+			cells[i] = cmp.Or(r.dateInWords(key, field == landingDate), cells[i])
+		case field == landingTime && r.listsZone() != nil:
+			if clock, ok := clockIn(cells[i]); ok && clock.zone == nil && splitTime(r.text(landingDate)).zone == nil {
+				cells[i] += " " + r.listsZone().String()
+			}
+		case (field == "rent_week" || field == "budget_week") && saysNothing(r.text(field+":unit")):
+			pence, unit, ok := written.Money(cells[i])
+			_, own := cutPeriod(cells[i])
+			if per := r.format(key).period; ok && pence > 0 && unit == written.Unsaid && own == (period{}) && per != periodIn(p.table.Header[i]) {
+				cells[i] += periodWords[per]
+			}
+		}
+	}
+	return cells
+}
+
+var periodWords = map[period]string{
+	{unit: written.Night, count: 1}: " a night", {unit: written.Week, count: 1}: " a week", {unit: written.Week, count: 2}: " a fortnight",
+	{unit: written.Week, count: 4}: " every 4 weeks", {unit: written.Month, count: 1}: " a month", {unit: written.Week, count: 13}: " a quarter",
+	{unit: written.Year, count: 1}: " a year",
+}
+
+// listsZone returns the time zone that a heading or title gives the row's landing, or nil.
+func (r *reader) listsZone() *time.Location {
+	if r.answer(landingDate+":zone") != "" {
+		return nil
+	}
+	return cmp.Or(r.format(landingTime).zone, r.format(landingDate).zone)
+}
+
+// dateInWords returns a date so that it can only be read in one way. It is empty if the date needs no change, or is not understood.
+func (r *reader) dateInWords(key string, isLanding bool) string {
+	m, ok := r.moment(key, r.recently())
+	if !ok {
+		return ""
+	}
+	var own dateOrder
+	own.vote(r.text(key), r.read.today)
+	needsZone := isLanding && m.zone == nil && r.listsZone() != nil
+	needsOrder := own.order == written.MonthFirst || own.ambiguous && r.orderInRow(key) != written.Open
+	if !needsZone && !needsOrder && r.read.all[AskDates] != DatesSwapped {
+		return ""
+	}
+	words := []string{m.at.Format("2 January")}
+	if !m.yearless {
+		words = append(words, m.at.Format("2006"))
+	}
+	if m.at.Hour()+m.at.Minute() > 0 || m.timed && !r.format(key).midnight {
+		words = append(words, m.at.Format("15:04"))
+	}
+	if m.later > 0 {
+		words = append(words, "+"+strconv.Itoa(m.later))
+	}
+	if needsZone {
+		m.zone = r.listsZone()
+	}
+	if m.zone != nil {
+		words = append(words, m.zone.String())
+	}
+	return strings.TrimSpace(strings.Join(append(words, m.flight), " "))
 }
 
 // withReason puts the reason into the old column for it, or behind the others.

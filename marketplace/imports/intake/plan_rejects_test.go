@@ -54,3 +54,33 @@ func TestARejectedRowKeepsItsNumbers(t *testing.T) {
 	room := p.Commands[0].(imports.ImportRoom)
 	expect.Equal(t, fmt.Sprint(room.Reference, " ", room.Week, " ", room.Facts.Guests), "1.101 £95.13 2")
 }
+
+func TestARejectedRowMeansWhatItDidInItsList(t *testing.T) {
+	const (
+		arrivals = "Name,Trust,Arrival date,Landing time,Leaving date\n"
+		rooms    = "Ref,Postcode,Rent\n1,GU2,100\n2,nowhere,130"
+	)
+	for name, c := range map[string]struct{ what, list string }{
+		"month first":        {"arrivals", arrivals + "Ada Obi,RA2,04/25/2027,,\nBea Second,nowhere,04/06/2027,10:00,05/07/2027"},
+		"no year":            {"arrivals", arrivals + "Ada Obi,RA2,04/25,,\nBea Second,nowhere,04/06,,"},
+		"a ticket":           {"arrivals", arrivals + "Ada Obi,RA2,04/25/2027,,\nBea Second,nowhere,04/06/2027 06:25+1 IST AI161,,"},
+		"an order each":      {"arrivals", arrivals + "Ada Obi,RA2,25/04/2027,,\nBea Second,nowhere,04/06/2027,,07/25/2027"},
+		"a zone":             {"arrivals", "All times are India time,,,,\n\n" + arrivals + "Ada Obi,RA2,25/04/2027,09:00,\nBea Second,nowhere,26/04/2027,10:00,"},
+		"a zone, one column": {"arrivals", "All times are UTC+8,,\n\nName,Trust,Arrival\nAda Obi,RA2,2027-04-25 09:00\nBea Second,nowhere,2027-04-26 03:00"},
+		"a zone, a flight":   {"arrivals", "All times are UTC+8,,,\n\nName,Trust,Arrival date,Flight\nAda Obi,RA2,25/04/2027,\nBea Second,nowhere,26/04/2027,\"AI 161, arr. 16:35\""},
+		"a zone and a day":   {"arrivals", "All times are UTC+8,,,\n\nName,Trust,Flight date,Landing time\nAda Obi,RA2,25/04/2027,09:00\nBea Second,nowhere,26/04/2027,16:25+1"},
+		"monthly rents":      {"rooms", "Staff residence: monthly rents,,\n\n" + rooms},
+		"fortnightly rents":  {"rooms", "All rents are per fortnight,,\n\n" + rooms},
+	} {
+		t.Run(name, func(t *testing.T) {
+			w := newTrust(t)
+			correct := strings.NewReplacer("nowhere", map[string]string{"arrivals": "RA2", "rooms": "GU2"}[c.what]).Replace
+			var file strings.Builder
+			expect.NoError(t, w.preview(c.what, c.list).WriteRejects(&file))
+			whole, again := w.preview(c.what, correct(c.list)), w.preview(c.what, correct(file.String()))
+			expect.Len(t, whole.Commands, 2)
+			expect.Len(t, again.Commands, 1, file.String())
+			expect.Equal(t, again.Commands[0], whole.Commands[1], file.String())
+		})
+	}
+}

@@ -212,8 +212,11 @@ func (s *screen) question(q intake.Question) fyne.CanvasObject {
 func (s *screen) otherNames() fyne.CanvasObject {
 	const most = 60 // any others are asked about at the next import
 	var fields []fyne.CanvasObject
-	options := []xwidget.Option{{Value: "yes", Label: "Correct the name"}, {Value: "no", Label: "Add a new person"}}
 	for _, row := range s.plan.OtherNames[:min(len(s.plan.OtherNames), most)] {
+		options := []xwidget.Option{{Value: "yes", Label: "Correct the name"}, {Value: "no", Label: "Add a new person"}}
+		if row.Name == row.Known {
+			options[0].Label = "Use their record"
+		}
 		label := fmt.Sprintf("%s (line %d)", row.Name, row.Line)
 		fields = append(fields, s.selectForAll(label, "Settle has "+row.Known, row.Field(), s.b.answers.All[intake.AskSamePerson], options))
 	}
@@ -376,8 +379,8 @@ func (s *screen) forAll() fyne.CanvasObject {
 			[]xwidget.Option{{Value: "no", Label: "Keep Settle’s names"}, {Value: "yes", Label: "Use the list’s names"}})
 	}
 	if s.plan != nil && len(s.plan.OtherNames) > 1 {
-		ask("Different names", "For everyone you have not answered for", intake.AskSamePerson, "",
-			[]xwidget.Option{{Value: "no", Label: "Add new people"}, {Value: "yes", Label: "Correct the names"}})
+		ask("People who may be in Settle", "For everyone you have not answered for", intake.AskSamePerson, "",
+			[]xwidget.Option{{Value: "no", Label: "Add new people"}, {Value: "yes", Label: "Update their records"}})
 	}
 	if s.plan != nil && s.plan.Marked > 0 {
 		ask("Withdrawn or hidden rows", "This includes rows that are crossed out", intake.AskMarked, "", []xwidget.Option{

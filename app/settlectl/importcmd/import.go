@@ -226,7 +226,7 @@ var howToAnswer = map[string]string{
 	intake.AskRenew:      "To use the newer safety check dates, add --all renew=yes.",
 	intake.AskChecked:    "If your trust made these checks of hosts, add --all checked=yes.",
 	intake.AskRename:     "To use the names in the list, add --all rename=yes.",
-	intake.AskSamePerson: "To correct a name, add --all same_person:LINE=yes. To add a new person, use no. Leave out :LINE to answer for all other rows.",
+	intake.AskSamePerson: "If it is the same person, add --all same_person:LINE=yes. To add a new person, use no. Leave out :LINE to answer for all other rows.",
 	intake.AskSameRoom:   "To correct the room, add --all same_room=yes. To add a new room, add --all same_room=no. For one row, use same_room:LINE.",
 	intake.AskSameEvent:  "To move the event, add --all same_event=yes. To add a new event, add --all same_event=no. For one row, use same_event:LINE.",
 	intake.AskGoBack:     "To go back to the list’s details, add --all go_back=yes. To keep Settle’s, add --all go_back=no. For one row, use go_back:LINE.",

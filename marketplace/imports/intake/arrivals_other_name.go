@@ -13,7 +13,7 @@ import (
 	"settle.example/settle/marketplace/imports/spreadsheet"
 )
 
-// OtherName is a row that has an arrival's reference and contact details, but not their name.
+// OtherName is a row that has an arrival's reference and contact details, but not their name, or only a member's name.
 type OtherName struct {
 	Line        int
 	Name, Known string // in the list, and in Settle

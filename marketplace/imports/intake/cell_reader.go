@@ -37,6 +37,7 @@ type reader struct {
 	answerer    string  // who filled in the form, if a later answer can replace this row
 	wholeAnswer bool    // the row replaces all their earlier ones, even if it is rejected
 	about       core.ID // the member who gave that answer
+	namesake    string  // see mayBeNamesake
 
 	formerKeys [][16]byte // under which earlier versions may have imported the row
 	oldOrg     string     // the merged trust whose name the row uses

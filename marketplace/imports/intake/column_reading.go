@@ -74,7 +74,7 @@ const AskChecked = "checked"
 const AskRename = "rename"
 
 // AskSamePerson is the field of Answers.All that says whether a row with an arrival's reference and contact details, but
-// another name, is about that arrival: "yes" or "no".
+// another name, is about that arrival: "yes" or "no". It is also asked of a row with only the name of a member who has checks.
 const AskSamePerson = "same_person"
 
 // Reading is the interpretation of a table.

@@ -194,7 +194,9 @@ func (l *peopleList) match(r *reader, c *imports.ImportPerson) {
 		r.fail("email", "There are %d members called %s. Add an email address to show which person you mean.", len(sameName), spreadsheet.Short(c.Name))
 	case len(sameName) == 1 && onlyNamesake(sameName[0], c.Email, c.Phone):
 	case len(l.emails[wordsOf(c.Name)]) <= 1:
-		if m = l.members.withName(c.Name, c.Org, c.Email); m != nil && c.Email != "" {
+		if m = l.members.withName(c.Name, c.Org, c.Email); r.mayBeNamesake(l.members, m, c.Email, c.Phone) {
+			m = nil
+		} else if m != nil && c.Email != "" && r.namesake == "" {
 			r.warn("Someone called %s is already in Settle, without an email address. "+
 				"Settle has assumed they are the same person. Check that this is right.", m.Name)
 		} else if m != nil && !r.namesRoles() && m.Roles&members.ImportedRoles != 0 {

@@ -8,6 +8,7 @@ import (
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/safety"
 )
 
 // memberIndex finds members by the details that this computer can read.
@@ -16,6 +17,7 @@ type memberIndex struct {
 	byName  map[string][]*members.KnownMember // by organisation and wordsOf
 	byID    map[core.ID]*members.KnownMember  // also by those of merged records
 	invited map[core.ID]bool                  // to use Settle, or already using it
+	checked map[core.ID]bool                  // some checks have been recorded
 	erased  erasedMembers
 	mayAdd  bool
 	isLead  bool
@@ -24,6 +26,7 @@ type memberIndex struct {
 func indexMembers(ctx context.Context, store Store) (*memberIndex, error) {
 	x := &memberIndex{byEmail: map[string]*members.KnownMember{}, byName: map[string][]*members.KnownMember{}}
 	var all []members.KnownMember
+	var approvals []*core.Entry
 	_, err := store.Do(ctx, inspection(func(v command.View) (err error) {
 		roles := v.Actor().Roles
 		x.isLead = roles.Has(core.RoleLead)
@@ -31,6 +34,9 @@ func indexMembers(ctx context.Context, store Store) (*memberIndex, error) {
 		x.invited = map[core.ID]bool{}
 		for _, i := range v.System().Invitations {
 			x.invited[i.Person] = true
+		}
+		if approvals, err = v.Index().Listed(command.SafetyKey{List: safety.ListApprovals}); err != nil {
+			return err
 		}
 		if all, err = members.AllKnown(v); err != nil {
 			return err
@@ -63,6 +69,12 @@ func indexMembers(ctx context.Context, store Store) (*memberIndex, error) {
 			}
 		}
 	}
+	x.checked = map[core.ID]bool{}
+	for _, e := range approvals {
+		if m := x.byID[e.Fact.(*core.MemberChecked).Person]; m != nil {
+			x.checked[m.ID] = true
+		}
+	}
 	return x, err
 }
 
@@ -76,4 +88,23 @@ func (x *memberIndex) withName(name, org, email string) *members.KnownMember {
 		return all[0]
 	}
 	return nil
+}
+
+// mayBeNamesake reports whether a row must not be taken for the member with its name. That would give the member's checks
+// to whoever has the row's contact details, so it rejects the row until [AskSamePerson] is answered.
+func (r *reader) mayBeNamesake(x *memberIndex, m *members.KnownMember, email, phone string) bool {
+	if m == nil || !x.checked[m.ID] || len(m.Emails) > 0 || !m.Contact.EmailIn.IsZero() {
+		return false
+	}
+	theirs, ours := lastDigits(m.Contact.Phone), lastDigits(phone)
+	if samePhone := ours != "" && ours == theirs; samePhone || email == "" && (ours == "" || theirs != "") {
+		return false
+	}
+	r.namesake = m.Name
+	answer := r.read.samePersonAnswer(r.row.Line)
+	if answer == "" {
+		r.fail("name", "Someone called %s is already in Settle, and has had checks. Settle cannot match them by their contact details. "+
+			"Choose whether to use their record or add a new person.", m.Name)
+	}
+	return answer != "yes"
 }

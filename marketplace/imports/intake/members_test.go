@@ -2,6 +2,7 @@ package intake_test
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
@@ -11,6 +12,8 @@ import (
 	"settle.example/settle/marketplace/imports"
 	"settle.example/settle/marketplace/imports/intake"
 	"settle.example/settle/marketplace/markettest"
+	"settle.example/settle/marketplace/safety"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 func TestWhoIsWhoInAListOfPeople(t *testing.T) {
@@ -98,6 +101,45 @@ func TestARoomsTitleAndAddress(t *testing.T) {
 			room := p.Commands[0].(imports.ImportRoom)
 			expect.Equal(t, room.Title(), tc.title)
 			expect.Equal(t, room.Address, tc.address)
+		})
+	}
+}
+
+func TestANameAloneDoesNotGiveSomeoneAMembersChecks(t *testing.T) {
+	const form = "Name,Email,Mobile,How can you help?,Address,Postcode,Weekly rent\n" +
+		"Mary Jones,other.mary@example.org,07700 900222,\"Spare room, Buddy\",4 Invented Road,GU2 7XX,70"
+	for _, c := range []struct {
+		what, answer string
+		checked      bool
+		want         string // whose record gets the row
+	}{
+		{"form", "", false, "hers"},
+		{"form", "", true, ""},
+		{"form", "yes", true, "hers"},
+		{"form", "no", true, "new"},
+		{"hosts", "", true, ""},
+		{"hosts", "yes", true, "hers"},
+		{"hosts", "no", true, "new"},
+	} {
+		t.Run(fmt.Sprint(c), func(t *testing.T) {
+			w := newTrust(t)
+			w.bring("form", "people.csv", "Name,Roles\nMary Jones,both")
+			mary := w.member("Mary Jones")
+			if c.checked {
+				w.do(safety.Approve{People: []core.ID{mary}, Checks: safety.AllChecks})
+			}
+			w.all = map[string]string{intake.AskSamePerson + ":2": c.answer}
+			expect.Equal(t, slices.Contains(w.preview(c.what, form).Asks, intake.AskSamePerson), c.want == "")
+			w.bring(c.what, "form.csv", form)
+			got := ""
+			for _, room := range w.rooms() {
+				got += map[bool]string{true: "hers", false: "new"}[room.Owner == mary]
+				expect.Equal(t, room.Owner.IsZero(), false)
+			}
+			expect.Equal(t, got, c.want)
+			isHers := c.what == "form" && c.want == "hers"
+			expect.Equal(t, must(w.here.Contact(t.Context(), mary))(w).Email != "", isHers)
+			expect.Equal(t, len(must(w.here.Offers(t.Context(), volunteers.OfferFilter{Volunteer: mary}))(w)) > 0, isHers)
 		})
 	}
 }

@@ -40,6 +40,7 @@ type OfferOptions struct {
 	fromForm bool
 	expected map[string]imports.ImportPerson
 	awaited  map[string]imports.ImportPerson
+	people   *Reading // of the same form, as a list of people
 	primary  map[int]core.OfferKind
 	allHelp  bool // each row has all the help that its volunteer offers
 }

@@ -1,6 +1,7 @@
 package intake
 
 import (
+	"cmp"
 	"regexp"
 	"slices"
 	"strings"
@@ -161,7 +162,8 @@ func (r *offerReader) byEmail(name, org string) (id core.ID, theirOrg string, ok
 	if m := r.o.members.withEmail(email); m != nil {
 		return m.ID, m.Org, true
 	}
-	if m := r.o.members.withName(name, org, email); m != nil {
+	person := newReader(r.t, cmp.Or(r.o.people, r.read), PeopleColumns, r.row) // offers have no phone column
+	if m := r.o.members.withName(name, org, email); m != nil && !r.mayBeNamesake(r.o.members, m, email, person.text("phone")) {
 		return m.ID, m.Org, true
 	}
 	_, awaited := r.o.awaited[identity(name, org, email)]

@@ -249,6 +249,12 @@ func (p *Plan) parse(read func(*Row) (*reader, command.Command, [16]byte)) (rows
 			leftOut = append(leftOut, LeftOut{source.Line, namer.name(source), r.leftOut})
 			continue
 		}
+		if r.namesake != "" {
+			p.OtherNames = append(p.OtherNames, OtherName{source.Line, r.namesake, r.namesake})
+			if p.Reading.samePersonAnswer(source.Line) == "" {
+				p.ask(AskSamePerson)
+			}
+		}
 		if line := seen[key]; r.reason == "" && line != 0 && key != [16]byte{} && (r.same == "" || r.same != sameAt[line]) {
 			r.fail("ref", "The reference %s is already used on line %d. Enter a different reference for each %s.", spreadsheet.Short(r.text("ref")), line, p.one)
 		}

@@ -48,7 +48,7 @@ func (p *Plan) planHosts(ctx context.Context, store Store, a Answers) (*Plan, er
 		}
 	}
 	for field, answer := range a.All {
-		if WithoutLine(field) == AskGoBack {
+		if question := WithoutLine(field); question == AskGoBack || question == AskSamePerson {
 			all[field] = answer
 		}
 	}

@@ -111,6 +111,9 @@ func (l *hostList) link(r *reader, c *imports.ImportRoom, source string, offered
 		l.noteNoRoom(r, host, who, name)
 		return false
 	}
+	if c.Facts.Supply == core.SupplyHome && !l.hasRoom(host, c) && r.mayBeNamesake(l.members, host, email, r.text("phone")) {
+		host, who = nil, identity(name, c.Facts.HostOrg, email)
+	}
 	r.setTitleAside(c, name)
 	if m := l.correctedHost(r, c, host); m != nil {
 		host, who = m, m.ID.String()

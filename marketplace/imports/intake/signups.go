@@ -106,7 +106,7 @@ func (s *SignUps) planRooms(ctx context.Context, store Store, expected map[strin
 func (s *SignUps) planOffers(ctx context.Context, store Store, expected map[string]imports.ImportPerson) (*Plan, error) {
 	o := OffersBy(s.answers.Reference, nil)
 	o.Answers, o.expected, o.fromForm = s.answersFor("trust_ods", "volunteer"), expected, true
-	o.awaited = s.People.awaited
+	o.awaited, o.people = s.People.awaited, s.People.Reading
 	return PlanOffers(ctx, store, s.table, o)
 }
 

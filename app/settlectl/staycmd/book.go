@@ -270,7 +270,7 @@ func expectedNight(e *cli.Env, s *sqlite.Store, id core.ID) (core.Date, error) {
 // bookLeftCmd records that the guest left.
 type bookLeftCmd struct {
 	bookingArg
-	cli.OnFlag
+	On     core.Date    `year:"nearest" placeholder:"DATE" help:"The date they left. Default: today, or the booked leaving date if that has passed. With --reason, any date that is already recorded is kept."`
 	Reason *core.Reason `placeholder:"REASON" help:"${reasons} If you correct the date, the earlier reason is kept."`
 	Undo   bool         `help:"Undo a departure or move that was recorded by mistake. The booking continues if its nights are still available."`
 }

@@ -247,3 +247,12 @@ func (v serviceVisits) Ask(ctx context.Context, source oplog.DeviceID, isKnown b
 	visited.InStep = visited.InStep && v.s.admission.Standing(self) == replica.Partial
 	return visited, errors.Join(err, failed)
 }
+
+// Answer counts for nothing if she has a full role. She has only just heard of it, and whole logs must follow.
+func (v serviceVisits) Answer(ctx context.Context, asker oplog.DeviceID, request []byte) ([]byte, gossip.Visited, error) {
+	answer, visited, err := v.visits.Answer(ctx, asker, request)
+	if v.s.admission.Standing(asker) == replica.Member {
+		visited = gossip.Visited{}
+	}
+	return answer, visited, err
+}

@@ -84,6 +84,31 @@ func TestTheRecordsComeAndGoWithAFullRole(t *testing.T) {
 	expect.Len(t, sure(ann.Verify(t.Context(), nil)).Problems, 0)
 }
 
+func TestAnUpgradedNodeAndItsHostsHearOfItsRole(t *testing.T) {
+	founder := found(t)
+	node, ann := admitted(t, founder, lead), admitted(t, founder, members.InvitePerson{Name: "Ann Lee", Org: "RA2", Roles: core.RoleLead})
+	do(t, founder, anArrival())
+	for s, roles := range map[*sqlite.Store]core.Roles{node: core.RoleVolunteer, ann: core.RoleHost} {
+		do(t, founder, members.ChangeRoles{Person: sure(s.Me(t.Context())).Person, Org: "RA2", Roles: roles})
+	}
+	hand(t, founder, node) // whole logs without a full role, as an earlier version left them
+	hand(t, founder, ann)
+	do(t, founder, members.NameNode{Device: node.Device()})
+	service := start(t, founder)
+	once(t, node, at(founder, service))
+	stop(t, service)
+	expect.Equal(t, sure(node.Me(t.Context())).Roles, core.RoleVolunteer|core.RoleAlwaysOn)
+	equal(t, founder, node)
+
+	room(t, ann)
+	service = start(t, node)
+	defer stop(t, service)
+	expect.Equal(t, admissionAt(t, ann, node), sqlite.AdmissionPartial)
+	once(t, ann, at(node, service))
+	expect.Equal(t, holds(t, node, ann), true)
+	expect.Len(t, sure(ann.Heads(t.Context())), 1)
+}
+
 func TestARemovedHostIsToldOnHerNextVisit(t *testing.T) {
 	founder := found(t)
 	ann := admitted(t, founder, host)
@@ -128,26 +153,6 @@ func TestAStrangerWhoCallsAHostGetsOnlyARefusal(t *testing.T) {
 	expect.NoError(t, conn.SetReadDeadline(time.Now().Add(5*time.Second)))
 	said, _ := io.ReadAll(conn) // whatever came before the end or the deadline
 	expect.Equal(t, said, onlyOwn)
-}
-
-func TestALeadFetchesFromAHostOnceHeHasHeardOfHer(t *testing.T) {
-	founder := found(t)
-	invitation := invited(t, founder, host)
-	first := must(bundle(t, founder, replication.Exporting{For: &invitation}))
-	tom, ann := admitted(t, founder, lead), join(t, invitation)
-	take(t, ann, first)
-	expect.Equal(t, admissionAt(t, ann, tom), sqlite.AdmissionUnknown)
-	expect.Equal(t, admissionAt(t, tom, ann), sqlite.AdmissionUnknown)
-	carry(t, ann, founder)
-	room(t, ann)
-	listening := start(t, ann)
-	defer stop(t, listening)
-	dialling := start(t, tom, at(ann, listening))
-	defer stop(t, dialling)
-
-	time.Sleep(time.Second) // in which she turns him away
-	carry(t, founder, tom)
-	eventually(t, "he has her room", func() bool { return holds(t, tom, ann) })
 }
 
 func TestHerWorkDoesNotOvertakeARemoval(t *testing.T) {

@@ -20,7 +20,7 @@ var (
 )
 
 // TakeExcerpt stores a source's answer in one transaction, with the runs of the user's own logs that came with it. It makes
-// this computer partial, unless the user has a full role.
+// this computer partial, unless the user already had a full role.
 func (s *Store) TakeExcerpt(ctx context.Context, x *excerpt.Excerpt, runs ...*oplog.Run) (done Appended, _ error) {
 	var k *taking
 	err := s.write(ctx, func(t *tx) (err error) {
@@ -92,8 +92,9 @@ func (k *taking) take() error {
 		return ErrUntrusted
 	}
 	me, _ := k.sys.ActorOf(t.meta.self)
+	was, _ := t.sys.ActorOf(t.meta.self)
 	isFull := me.Roles.Has(core.FullRoles)
-	if isFull && !t.meta.partial { // the source has not heard of her role
+	if isFull && was.Roles.Has(core.FullRoles) && !t.meta.partial { // the source has not heard of her role
 		k.added = nil
 		return nil
 	}

@@ -35,8 +35,8 @@ func (p *peers) of(at *endpoint) *deviceState {
 }
 
 // toDial returns the endpoints to dial now and marks them busy. It aims at degree outbound links, plus the spare links
-// in either direction. It leaves out partial members.
-func (p *peers) toDial(degree int, now time.Time, allowed, isPartial func(oplog.DeviceID) bool) []endpoint {
+// in either direction. It leaves out those that are no source.
+func (p *peers) toDial(degree int, now time.Time, allowed func(oplog.DeviceID) bool, isNoSource func(*endpoint) bool) []endpoint {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	// An endpoint is busy from the dial until its link ends.
@@ -54,7 +54,7 @@ func (p *peers) toDial(degree int, now time.Time, allowed, isPartial func(oplog.
 		}
 	}
 	for _, at := range p.endpoints {
-		if !at.dial.busy || isPartial(at.device) {
+		if !at.dial.busy || isNoSource(at) {
 			continue
 		}
 		if at.answered {
@@ -79,7 +79,7 @@ func (p *peers) toDial(degree int, now time.Time, allowed, isPartial func(oplog.
 	}
 	var can, vacated []*endpoint
 	for _, at := range p.endpoints {
-		if at.self || at.device == p.self || !at.dial.due(now) || busy[at.device] || isPartial(at.device) {
+		if at.self || at.device == p.self || !at.dial.due(now) || busy[at.device] || isNoSource(at) {
 			continue
 		}
 		if !at.device.IsZero() && p.of(at).linked > 0 {

@@ -125,7 +125,7 @@ func (c Calls) Lacks(d oplog.DeviceID, now time.Time) { c.markLacking(d, now) }
 // Called is whom it calls now.
 func (c Calls) Called(degree int, now time.Time) []Address {
 	var called []Address
-	for _, at := range c.toDial(degree, now, func(oplog.DeviceID) bool { return true }, func(oplog.DeviceID) bool { return false }) {
+	for _, at := range c.toDial(degree, now, func(oplog.DeviceID) bool { return true }, func(*endpoint) bool { return false }) {
 		called = append(called, Address{Device: at.device, Address: at.address})
 	}
 	return called

@@ -62,6 +62,9 @@ func (n *Node) visit(conn *connection) (time.Duration, error) {
 		Self: n.config.Admission.Standing(n.self), Other: n.config.Admission.Standing(conn.device),
 		Pause: uint32(n.peers.visitPause(time.Now()).Milliseconds()), Clock: n.clock().UnixMilli(),
 	}
+	if ours.Self == replica.Partial && ours.Other == replica.Partial { // it may prove that it has since gained a full role
+		ours.Other = replica.Unknown
+	}
 	var theirs visitGreeting
 	if err := errors.Join(conn.SetDeadline(time.Now().Add(greetingTimeout)), binary.Write(conn, binary.BigEndian, ours)); err != nil {
 		return 0, err

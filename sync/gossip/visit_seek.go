@@ -75,14 +75,16 @@ func (n *Node) dialAgain(address, protocol string) {
 // toCall returns the endpoints to dial now. A full machine dials partial ones apart from its links, and only those that
 // do not come to it.
 func (n *Node) toCall(now time.Time) []endpoint {
-	if n.isPartial(n.self) {
-		degree := n.config.Degree
-		if n.peers.visitsNode(now) {
-			degree = min(degree, spare)
-		}
-		return n.peers.toDial(degree, now, n.allowed, n.isPartial)
+	isPartial := func(at *endpoint) bool { return n.isPartial(at.device) }
+	if !n.isPartial(n.self) {
+		return append(n.peers.toDial(n.config.Degree, now, n.allowed, isPartial), n.peers.toVisit(now, n.isPartial)...)
 	}
-	return append(n.peers.toDial(n.config.Degree, now, n.allowed, n.isPartial), n.peers.toVisit(now, n.isPartial)...)
+	degree := n.config.Degree
+	if n.peers.visitsNode(now) {
+		degree = min(degree, spare)
+	}
+	// A server may have gained its role since she last heard, and be the only machine that can tell her.
+	return n.peers.toDial(degree, now, n.allowed, func(at *endpoint) bool { return isPartial(at) && !at.fixed && !n.peers.of(at).alwaysOn })
 }
 
 // callsAtOnce bounds a full machine's dials to partial ones.

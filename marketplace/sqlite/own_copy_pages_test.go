@@ -288,3 +288,12 @@ func TestACancelledPickupIsNewsUntilTheLandingThatTheDriverKnew(t *testing.T) {
 	k.Clock.SetDay(facts.At.Date() - 1)
 	expect.Lacks(t, tasksOnBoth(t, k.Hana), "has been cancelled")
 }
+
+func TestAHostIsNotToldThatALeadRefusedAChangeThatSheRefusedHerself(t *testing.T) {
+	k := storetest.NewKeptAway(t, core.RoleHost)
+	k.BookWithHana()
+	aMinuteLater(k)
+	k.Do(k.Hana, bookings.ProposeChange{Booking: k.WithHana, Dates: core.Range{From: k.Dates.From, To: k.Dates.To - 1}})
+	k.Do(k.Lead, bookings.AnswerChange{Booking: k.WithHana, ForHost: true})
+	expect.Lacks(t, tasksOnBoth(t, k.Hana), "not going ahead")
+}

@@ -125,11 +125,11 @@ func (c *copier) readVolunteersPlan(into *planCopy) (core.Date, error) {
 	if err != nil || len(plans) == 0 {
 		return 0, err
 	}
+	at, failed := c.timeOfTrip(c.ctx, into.About)
 	plan, err := c.publicPlan(c.ctx, into.Guest) // a volunteer must not be able to tell that a room is stopped
-	if err != nil {
+	if err = cmp.Or(err, failed); err != nil {
 		return 0, err
 	}
-	at := plans[0].Time()
 	run := plan.Destination(at)
 	if run.Bed != nil && run.Bed.State == core.StateAccepted {
 		into.GoingUntil = run.Bed.Deadline

@@ -153,8 +153,8 @@ func (c *chooser) allowsStatement(e *bodiedEntry) bool {
 // recordsNamed returns what must all be hers for her to get a statement. It is empty for a kind that she never gets.
 func recordsNamed(fact core.Fact) []core.ID {
 	switch f := fact.(type) {
-	case *core.NoticeGiven:
-		return []core.ID{f.Key.Person}
+	case *core.NoticeGiven: // her refusal of a change only names the booking
+		return []core.ID{cmp.Or(f.Key.Person, f.Key.About)}
 	case *core.NoticeUnanswered:
 		return []core.ID{f.Key.Person}
 	case *core.AddressCopied:

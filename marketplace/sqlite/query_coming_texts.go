@@ -159,7 +159,7 @@ func (a *asking) describePassenger(ctx context.Context, p *coming.Plan, g *comin
 	if g.People = details.Party; p.State == coming.Confirmed {
 		g.Email, g.ContactBy = row.Email, details.ContactBy
 	}
-	p.Going, err = a.destination(ctx, g.Pairing, g.Arrival, p.Time())
+	p.Going, err = a.destination(ctx, g.Pairing, g.Arrival)
 	return cmp.Or(src.err, err)
 }
 

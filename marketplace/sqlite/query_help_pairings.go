@@ -69,7 +69,7 @@ func (a *asking) fillOpenPairing(ctx context.Context, r *volunteers.PairingRow) 
 	case !r.Kind.OneOff():
 		r.Begins = max(lands, cmp.Or(answered, a.now)).Date()
 	case r.Side != core.SideNone:
-		r.Destination, err = a.destination(ctx, r.Pairing, r.Arrival, cmp.Or(r.Lands, r.At))
+		r.Destination, err = a.destination(ctx, r.Pairing, r.Arrival)
 	}
 	return err
 }
@@ -144,7 +144,7 @@ func (a *asking) pairingDetails(ctx context.Context, pairing, arrival core.ID) (
 
 // destination names the town of a guest's room, while a pairing is open. Its address stays with the host, the guest and
 // their leads.
-func (a *asking) destination(ctx context.Context, pairing, arrival core.ID, at core.Instant) (string, error) {
+func (a *asking) destination(ctx context.Context, pairing, arrival core.ID) (string, error) {
 	if isOver, err := one(ctx, a, `SELECT 1 FROM pairing WHERE id = ? AND state <> {pairing: accepted}
 		AND (state <> {pairing: asked} OR deadline < ?)`, []any{pairing, a.now}, nil); isOver || err != nil {
 		return "", err
@@ -155,11 +155,19 @@ func (a *asking) destination(ctx context.Context, pairing, arrival core.ID, at c
 	case copied != nil:
 		return copied.going, nil
 	}
+	at, failed := a.timeOfTrip(ctx, pairing)
 	plan, err := a.plan(ctx, arrival)
-	if err != nil {
+	if err = cmp.Or(err, failed); err != nil {
 		return "", err
 	}
 	return a.describeDestination(ctx, plan.Destination(at))
+}
+
+// timeOfTrip is the guest's landing for a pickup, even if the driver was asked for another.
+func (a *asking) timeOfTrip(ctx context.Context, pairing core.ID) (at core.Instant, _ error) {
+	_, err := one(ctx, a, `SELECT iif(o.kind = {help: pickup} OR p.at = 0, ifnull(v.at, p.at), p.at) FROM pairing p CROSS JOIN offer o ON o.offer = p.offer
+		LEFT JOIN aggregate g ON g.subject = p.arrival LEFT JOIN arrival v ON v.arrival = g.id WHERE p.id = ?`, []any{pairing}, &at)
+	return at, err
 }
 
 func (a *asking) describeDestination(ctx context.Context, run arrivals.Run) (string, error) {

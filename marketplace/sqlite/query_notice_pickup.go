@@ -45,7 +45,7 @@ func (a *asking) fillEmailTerms(ctx context.Context, g *notice.Agreement) (err e
 	if g.Help != core.OfferPickup || g.Lands.IsZero() || g.Stage != notice.Asked && g.Stage != notice.Confirmed {
 		return a.fillWhoPays(ctx, g)
 	}
-	g.Going, err = a.destination(ctx, g.ID, g.Arrival, g.Lands)
+	g.Going, err = a.destination(ctx, g.ID, g.Arrival)
 	return err
 }
 

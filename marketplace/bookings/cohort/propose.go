@@ -189,12 +189,17 @@ func (l *layout) windows(p *party) (all []assign.Window) {
 	return all
 }
 
-func (l *layout) stay(i, room int) Stay {
-	p, r := &l.parties[i], &l.Rooms[room]
+// staysOf returns what a party's stay would be in each room.
+func (l *layout) staysOf(i int) func(room int) Stay {
+	p := &l.parties[i]
 	work := p.people[0].Work
-	return Stay{
-		Room: r, Nights: p.nights, DistanceKM: l.km[work][room], Commute: rooms.CommuteTo(r.Room, work.Code),
-		AskFirst: p.guests.Needs.Unsaid(&r.Facts), Pinned: p.pin == r.ID,
+	km := l.km[work]
+	return func(room int) Stay {
+		r := &l.Rooms[room]
+		return Stay{
+			Room: r, Nights: p.nights, DistanceKM: km[room], Commute: rooms.CommuteTo(r.Room, work.Code),
+			AskFirst: p.guests.Needs.Unsaid(&r.Facts), Pinned: p.pin == r.ID,
+		}
 	}
 }
 
@@ -219,7 +224,7 @@ func (l *layout) lines() (all []Line) {
 				line.Without = append(line.Without, l.parties[i].nights)
 				continue
 			}
-			s := l.stay(i, l.plan.Room(i))
+			s := l.staysOf(i)(l.plan.Room(i))
 			s.Reserves = spare[i]
 			line.Stays = append(line.Stays, s)
 		}

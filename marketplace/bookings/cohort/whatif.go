@@ -205,7 +205,7 @@ func (p *Proposal) Alternatives(line *Line, most int) (all []Alternative) {
 					break
 				}
 			}
-			all = append(all, Alternative{l.stay(i, o.Room), l.costs(i, plan), l.cautionIn(party, &l.Rooms[o.Room]), plan, i})
+			all = append(all, Alternative{l.staysOf(i)(o.Room), l.costs(i, plan), l.cautionIn(party, &l.Rooms[o.Room]), plan, i})
 		}
 	}
 	return all
@@ -258,7 +258,7 @@ func (l *layout) costs(who int, plan *assign.Plan) string {
 		case was == assign.None:
 			moved = append(moved, names(p.people)+" would get a bed.")
 		default:
-			moved = append(moved, names(p.people)+" would move to another room ("+difference(l.stay(i, was), l.stay(i, is))+").")
+			moved = append(moved, names(p.people)+" would move to another room ("+difference(l.staysOf(i)(was), l.staysOf(i)(is))+").")
 		}
 	}
 	if len(moved) > named+1 {

@@ -196,13 +196,14 @@ func (l *layout) whyThis(i int) string {
 	if !p.pin.IsZero() {
 		return "Pinned by you"
 	}
-	options, own := l.optionsOf(i), l.stay(i, room)
+	options, stayIn := l.optionsOf(i), l.staysOf(i)
+	own := stayIn(room)
 	beaten := func(by func(Stay) bool) bool {
-		return slices.ContainsFunc(options, func(o assign.Option) bool { return by(l.stay(i, o.Room)) })
+		return slices.ContainsFunc(options, func(o assign.Option) bool { return by(stayIn(o.Room)) })
 	}
 	nearer := func(s Stay) bool { return s.Commute.Effort(s.DistanceKM) < own.Commute.Effort(own.DistanceKM) }
 	nearest, closeness := own.DistanceKM >= 0 && !beaten(nearer), "Nearest area"
-	if beaten(func(s Stay) bool { return s.Commute.By != "" }) {
+	if nearest && beaten(func(s Stay) bool { return s.Commute.By != "" }) {
 		closeness = "Probably the easiest travel to work"
 	}
 	cheapest := !beaten(func(s Stay) bool { return s.Room.Week < own.Room.Week })

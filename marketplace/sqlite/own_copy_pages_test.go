@@ -255,12 +255,13 @@ func TestAHostIsNotToldWhoElseWasAskedToDrive(t *testing.T) {
 	}
 }
 
-func TestAWishToMoveIsRefusedOnceTheGuestIsErased(t *testing.T) {
+func TestAVolunteersNotesAreRefusedOnceTheGuestIsErased(t *testing.T) {
 	k := storetest.NewKeptAway(t, core.RoleVolunteer)
 	k.MatchWithHana(core.OfferBuddy)
 	k.Do(k.Lead, amend.EraseSubject{Subject: k.Guest})
 	for _, s := range []*sqlite.Store{partialOf(t, k.Hana), k.Hana} {
 		k.WantRefused(s, volunteers.NoteWishToMove{Pairing: k.WithHana}, "details have been erased")
+		k.WantRefused(s, volunteers.GivePhone{Pairing: k.WithHana, Phone: "07700 900120"}, "details have been erased")
 	}
 }
 

@@ -155,7 +155,19 @@ func (c GivePhone) Decide(v command.View) ([]core.Draft, error) {
 	if was, err := ReadPairingDetails(v.Opened, p.DetailsIn()); err != nil || was.VolunteerPhone == phone {
 		return nil, err
 	}
+	if err := refuseIfErased(v, p); err != nil && phone != "" {
+		return nil, err
+	}
 	return []core.Draft{sealedNote(v, o, p, core.FieldVolunteerPhone, phone)}, nil
+}
+
+// refuseIfErased is for a note that would be erased with the guest's other details.
+func refuseIfErased(v command.View, p *core.Pairing) error {
+	if a, err := v.Arrival(p.Facts.Arrival); err == nil && a.Erased {
+		return core.Errorf(core.Refused, "This has not been saved, because your colleague’s details have been erased. "+
+			"Contact their recruitment lead instead.")
+	}
+	return nil
 }
 
 // StopHelping ends a volunteer's part without a reason, and starts the search for a replacement.
@@ -202,9 +214,8 @@ func (c NoteWishToMove) Decide(v command.View) ([]core.Draft, error) {
 		return nil, core.Errorf(core.Refused, "You can only record this for someone you are supporting. "+
 			"Contact your colleague’s recruitment lead instead.")
 	}
-	if a, err := v.Arrival(p.Facts.Arrival); err == nil && a.Erased && !c.Settled { // the wish would be erased too
-		return nil, core.Errorf(core.Refused, "This has not been saved, because your colleague’s details have been erased. "+
-			"Contact their recruitment lead instead.")
+	if err := refuseIfErased(v, p); err != nil && !c.Settled {
+		return nil, err
 	}
 	hosts, err := guests.HostsOf(v, p.Facts.Arrival)
 	if err != nil {

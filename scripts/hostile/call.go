@@ -14,6 +14,7 @@ import (
 	"math/big"
 	"net"
 	"os"
+	"slices"
 	"time"
 
 	"settle.example/settle/sync/oplog"
@@ -202,4 +203,11 @@ func dribble(conn net.Conn, b []byte, within time.Duration) error {
 			_, _ = conn.Write(b[i : i+1])
 		}
 	}
+}
+
+// helloFor returns a greeting of the current version. A node would refuse an earlier one before it read anything else.
+func helloFor(system []byte) []byte {
+	const version = 3
+	now := binary.BigEndian.AppendUint64(nil, uint64(time.Now().Unix()))
+	return frame(kindHello, slices.Concat([]byte{version}, system, noise(32), now))
 }

@@ -74,8 +74,7 @@ func misuse(address string, k *key, a strange) error {
 	if l.opened[0] != kindHello {
 		return fmt.Errorf("a member was met with frame %d", l.opened[0])
 	}
-	hello := append([]byte{1}, k.system[:]...)
-	_, _ = l.Write(append(frame(kindHello, append(hello, noise(32)...)), a.bytes...)) // it may have hung up already
+	_, _ = l.Write(append(helloFor(k.system[:]), a.bytes...)) // it may have hung up already
 	_, err = l.ends()
 	return err
 }
@@ -115,8 +114,8 @@ func violations(k *key, node oplog.DeviceID) ([]strange, error) {
 		return nil, err
 	}
 	return []strange{
-		{"a second greeting", frame(kindHello, append(append([]byte{1}, k.system[:]...), noise(32)...))},
-		{"a greeting for another system", frame(kindHello, append([]byte{1}, noise(64)...))},
+		{"a second greeting", helloFor(k.system[:])},
+		{"a greeting for another system", helloFor(noise(32))},
 		{"noise", noise(4096)},
 		{"a length of two gigabytes", claim(1<<31, kindRuns, nil)},
 		{"a megabyte in a frame", claim(1<<20, kindRuns, make([]byte, 1<<20))},
@@ -241,8 +240,7 @@ func revoked(address string, k *key) error {
 	if len(l.opened) != 2 || l.opened[0] != kindRefused || l.opened[1] != 2 {
 		return fmt.Errorf("a removed computer was met with frame %v", l.opened)
 	}
-	hello := append([]byte{1}, k.system[:]...)
-	_, _ = l.Write(frame(kindHello, append(hello, noise(32)...)))
+	_, _ = l.Write(helloFor(k.system[:]))
 	n, err := l.ends()
 	if err != nil || n > 0 {
 		return errors.Join(err, fmt.Errorf("it was told %d bytes more", n))

@@ -123,7 +123,7 @@ func replay(address string) error {
 	if err != nil {
 		return err
 	}
-	_, _ = l.Write(frame(kindHello, append([]byte{1}, make([]byte, 64)...)))
+	_, _ = l.Write(helloFor(make([]byte, 32)))
 	_, err = l.ends() // of another system
 	l.hangUp()
 	if err != nil {

@@ -264,11 +264,26 @@ func (p *GuestPlan) Redirected(at, agreed core.Instant) (changed core.Instant) {
 // SleepsElsewhereFirst reports whether the guest has another bed between the landing and a booking's first night. If so,
 // the landing does not affect its host.
 func (p *GuestPlan) SleepsElsewhereFirst(firstNight core.Date) bool {
-	livedAtHome := min(p.need().Wanted.From, firstNight) > p.arrival.Facts.Wanted().From // until it fell through
-	return livedAtHome || slices.ContainsFunc(p.agreedRuns(), func(r Run) bool {
+	elsewhere, _ := p.EarlierBed(firstNight)
+	return elsewhere
+}
+
+// EarlierBed is SleepsElsewhereFirst with the time at which that bed lapses. That is zero unless it has yet to be confirmed.
+func (p *GuestPlan) EarlierBed(firstNight core.Date) (elsewhere bool, lapses core.Instant) {
+	if min(p.need().Wanted.From, firstNight) > p.arrival.Facts.Wanted().From { // at home, until it fell through
+		return true, 0
+	}
+	for _, r := range p.agreedRuns() {
 		stayed := r.Bed != nil && !r.Bed.ArrivedOn.IsZero()
-		return r.HasBed() && r.Nights.From < firstNight && (stayed || r.Nights.To > p.arrival.Facts.Wanted().From)
-	})
+		switch {
+		case !r.HasBed() || r.Nights.From >= firstNight || !stayed && r.Nights.To <= p.arrival.Facts.Wanted().From:
+		case r.Bed == nil || r.Bed.State != core.StateAccepted:
+			return true, 0
+		default:
+			elsewhere, lapses = true, max(lapses, r.Bed.Deadline)
+		}
+	}
+	return elsewhere, lapses
 }
 
 // help returns the pairings that hold, were done or wait for an answer. Some may be stopped.

@@ -100,7 +100,7 @@ type PlanCopied struct {
 
 	TurnHours  int     `cbor:"8,keyasint,omitzero"`  // for a volunteer who is asked in a search
 	Redirected Instant `cbor:"9,keyasint,omitzero"`  // when another bed became the destination
-	GoingUntil Instant `cbor:"10,keyasint,omitzero"` // when the destination lapses, unless it is confirmed
+	GoingUntil Instant `cbor:"10,keyasint,omitzero"` // when the destination or the other bed lapses, unless it is confirmed
 }
 
 // PickupRequest is what a host may be shown of one request to meet her guest. Her computer chooses among them, because

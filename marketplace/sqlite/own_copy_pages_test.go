@@ -278,6 +278,24 @@ func TestADisputedStayIsAHostsProblemOnlyForItsOwnNights(t *testing.T) {
 	expect.Equal(t, gap.Shows.Until, core.StartOf(k.Dates.To))
 }
 
+func TestAHostIsToldTheLandingOnceAnEarlierBedHasLapsed(t *testing.T) {
+	k := storetest.NewKeptAway(t, core.RoleHost)
+	landsIn(k, 20)
+	first := core.Range{From: core.DateOf(k.Clock.Time) + 20, To: core.DateOf(k.Clock.Time) + 21}
+	k.Dates = core.Range{From: first.To, To: first.To + 20}
+	k.BookWithHana()
+	hold := k.Do(k.Lead, bookings.RequestBooking{Room: k.NewRoom, Arrivals: []core.ID{k.Guest}, Dates: first})
+	k.Do(k.NewHost, bookings.AcceptBooking{Booking: hold})
+	lands := func(s *sqlite.Store) string {
+		return storetest.Must(s.Plan(t.Context(), k.WithHana)).Guests[0].Lands.String()
+	}
+	held := sameOnBoth(t, k.Hana, lands)
+	stay := storetest.Must(k.Lead.BookingDetail(t.Context(), hold))
+	expect.Equal(t, stay.State, core.StateAccepted)
+	k.Clock.Time = (stay.Deadline + 60).Time()
+	expect.NotEqual(t, sameOnBoth(t, k.Hana, lands), held)
+}
+
 func TestACancelledPickupIsNewsUntilTheLandingThatTheDriverKnew(t *testing.T) {
 	k := storetest.NewKeptAway(t, core.RoleVolunteer)
 	k.MatchWithHana(core.OfferPickup)

@@ -108,10 +108,12 @@ func (c *copier) readHostsPlan(into *planCopy) (isConfirmed bool, _ error) {
 		err = c.fillTurn(c.ctx, &row)
 		into.TurnEnds = row.TurnEnds
 	}
-	if err == nil {
-		into.Elsewhere, err = c.sleepsElsewhereFirst(c.ctx, into.About, into.Guest, p.Dates.From)
+	plan, failed := c.publicPlan(c.ctx, into.Guest)
+	if err = cmp.Or(err, failed); err != nil {
+		return false, err
 	}
-	return p.State == coming.Confirmed, err
+	into.Elsewhere, into.GoingUntil = plan.EarlierBed(p.Dates.From)
+	return p.State == coming.Confirmed, nil
 }
 
 // readVolunteersPlan also returns the last day on which the destination is needed.

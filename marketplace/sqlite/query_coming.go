@@ -178,7 +178,7 @@ func (a *asking) landingFor(ctx context.Context, booking, guest core.ID, lands c
 
 func (a *asking) sleepsElsewhereFirst(ctx context.Context, booking, guest core.ID, firstNight core.Date) (bool, error) {
 	if copied, err := a.ownPlanCopy(ctx, booking, guest); copied != nil || err != nil {
-		return copied != nil && copied.Elsewhere, err
+		return copied != nil && copied.Elsewhere && (copied.GoingUntil.IsZero() || a.now <= copied.GoingUntil), err
 	}
 	plan, err := a.publicPlan(ctx, guest)
 	return err == nil && plan.SleepsElsewhereFirst(firstNight), err

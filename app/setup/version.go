@@ -3,7 +3,7 @@ package setup
 import "runtime/debug"
 
 // Version is this version of Settle, as FyneApp.toml has it for the packaged desktop.
-const Version = "0.13.0"
+const Version = "0.14.0"
 
 // commit is set by the linker: see scripts/version.sh.
 var commit string

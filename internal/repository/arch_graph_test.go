@@ -30,7 +30,9 @@ type listed struct {
 	GoFiles      []string
 	CgoFiles     []string
 	IgnoredFiles []string `json:"IgnoredGoFiles"`
+	TestGoFiles  []string
 	Imports      []string
+	Deps         []string
 	TestImports  []string
 	XTestImports []string
 }
@@ -145,6 +147,19 @@ func (g graph) chain(from string, bars func(string) bool) []string {
 		}
 	}
 	return nil
+}
+
+// between lists the packages on any way from some imports to a package, apart from that package.
+func (g graph) between(imports []string, end string) (names []string) {
+	for _, p := range g.ours() {
+		leadsHere := func(path string) bool {
+			return path == p.ImportPath || g[path] != nil && slices.Contains(g[path].Deps, p.ImportPath)
+		}
+		if slices.Contains(p.Deps, end) && slices.ContainsFunc(imports, leadsHere) {
+			names = append(names, short(p.ImportPath))
+		}
+	}
+	return names
 }
 
 func trail(came map[string]string, end string) []string {

@@ -226,6 +226,25 @@ func TestAFeatureHasOneFolder(t *testing.T) {
 	}
 }
 
+// mostRecompiled is how many other packages one package's tests may make Go compile again.
+const mostRecompiled = 4
+
+// A test inside a package makes a second version of it. Go then compiles every package between that version and the
+// tests again, which for a basic rule is the store and most of the marketplace.
+func TestNoTestRecompilesMuchOfSettle(t *testing.T) {
+	g := load(t)
+	for _, p := range g.ours() {
+		if len(p.TestGoFiles) == 0 {
+			continue
+		}
+		again := g.between(p.XTestImports, p.ImportPath)
+		if len(again) > mostRecompiled {
+			t.Errorf("move %s to package %s_test, and test what is public: a test inside %s makes Go compile these again: %s",
+				strings.Join(p.TestGoFiles, ", "), p.Name, short(p.ImportPath), strings.Join(again, ", "))
+		}
+	}
+}
+
 // TestArrowsAreSeen gives the rules a small tree with one forbidden arrow
 // each, so that a rule that has gone blind is noticed.
 func TestArrowsAreSeen(t *testing.T) {

@@ -1,25 +1,26 @@
-package arrivals
+package arrivals_test
 
 import (
 	"testing"
 	"time"
 
 	"settle.example/settle/internal/test/expect"
+	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 )
 
 func TestABuddyOnlyEndsTheFirstCallOfAStayFromBeforeTheUpgrade(t *testing.T) {
 	a := &core.Arrival{Facts: core.ArrivalFacts{Org: "RXX", At: core.LondonTime(shortLanding, 9*time.Hour), Nights: 28}}
-	for upgraded, want := range map[core.Date]StepStatus{0: StatusLate, shortLanding + 27: StatusLate, shortLanding + 28: StatusDone} {
-		j, err := JourneyOf(JourneyInput{
+	for upgraded, want := range map[core.Date]arrivals.StepStatus{0: arrivals.StatusLate, shortLanding + 27: arrivals.StatusLate, shortLanding + 28: arrivals.StatusDone} {
+		j, err := arrivals.JourneyOf(arrivals.JourneyInput{
 			System: &core.System{}, Now: core.StartOf(shortLanding + 30), Arrival: a, Template: shortSteps(), CallsWidened: upgraded,
-			Beds:     []JourneyBed{{PlannedBed: command.PlannedBed{Booking: core.ID{2}, State: core.StateConfirmed, Dates: a.Facts.Wanted()}}},
-			Pairings: []JourneyPairing{{PlannedPickup: core.PlannedPickup{State: core.PairingAccepted}, Kind: core.OfferBuddy, Heard: shortLanding + 2}},
+			Beds:     []arrivals.JourneyBed{{PlannedBed: command.PlannedBed{Booking: core.ID{2}, State: core.StateConfirmed, Dates: a.Facts.Wanted()}}},
+			Pairings: []arrivals.JourneyPairing{{PlannedPickup: core.PlannedPickup{State: core.PairingAccepted}, Kind: core.OfferBuddy, Heard: shortLanding + 2}},
 		})
 		expect.NoError(t, err)
-		expect.Equal(t, j.Step(firstCall).Status, want, upgraded)
-		expect.Equal(t, j.Heard.IsZero(), want == StatusLate, upgraded)
+		expect.Equal(t, j.Step("checkin_1").Status, want, upgraded)
+		expect.Equal(t, j.Heard.IsZero(), want == arrivals.StatusLate, upgraded)
 	}
 }
 
@@ -35,8 +36,8 @@ func TestAnOutsideBedStartsTheCallsUnlessItWasAlreadyOver(t *testing.T) {
 	} {
 		a := &core.Arrival{Facts: core.ArrivalFacts{At: core.LandingOn(hotel.From)}, Arranged: []core.Arrangement{{Gap: core.GapBed, Days: hotel}}}
 		a.Journey.Recorded = c.recorded
-		j, err := JourneyOf(JourneyInput{System: &core.System{}, Now: core.StartOf(hotel.To), Arrival: a, CallsWidened: c.upgraded})
+		j, err := arrivals.JourneyOf(arrivals.JourneyInput{System: &core.System{}, Now: core.StartOf(hotel.To), Arrival: a, CallsWidened: c.upgraded})
 		expect.NoError(t, err)
-		expect.Equal(t, j.HasStarted(firstCall), c.starts, name)
+		expect.Equal(t, j.HasStarted("checkin_1"), c.starts, name)
 	}
 }

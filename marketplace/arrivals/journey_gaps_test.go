@@ -1,4 +1,4 @@
-package arrivals
+package arrivals_test
 
 import (
 	"fmt"
@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"settle.example/settle/internal/test/expect"
+	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/core"
 )
 
@@ -26,8 +27,8 @@ func TestAStayThatEndsNeedsANextHomeWhateverTheSteps(t *testing.T) {
 		"needs no help at all": {38, core.NextHome{State: core.HomeNotNeeded}, false},
 	} {
 		in := planOn(c.day)
-		in.System, in.Beds, in.Arrival.Journey.Home = &core.System{}, []JourneyBed{planBed('A', core.StateArrived, 0, 40)}, c.home
-		j, err := JourneyOf(in)
+		in.System, in.Beds, in.Arrival.Journey.Home = &core.System{}, []arrivals.JourneyBed{planBed('A', core.StateArrived, 0, 40)}, c.home
+		j, err := arrivals.JourneyOf(in)
 		expect.NoError(t, err)
 		expect.Equal(t, j.MustMoveOn, c.want, name)
 		expect.Equal(t, len(j.StayLacks()) > 0, c.want, name)
@@ -37,8 +38,8 @@ func TestAStayThatEndsNeedsANextHomeWhateverTheSteps(t *testing.T) {
 func TestSilenceOutlastsABuddy(t *testing.T) {
 	in := planOn(30)
 	in.System = &core.System{}
-	in.Pairings = []JourneyPairing{{PlannedPickup: core.PlannedPickup{State: core.PairingEnded}, Kind: core.OfferBuddy, Heard: planDay + 5}}
-	j, err := JourneyOf(in)
+	in.Pairings = []arrivals.JourneyPairing{{PlannedPickup: core.PlannedPickup{State: core.PairingEnded}, Kind: core.OfferBuddy, Heard: planDay + 5}}
+	j, err := arrivals.JourneyOf(in)
 	expect.NoError(t, err)
 	expect.Equal(t, j.StayLacks()[0].Label, "no contact for 25 days")
 }
@@ -46,15 +47,15 @@ func TestSilenceOutlastsABuddy(t *testing.T) {
 func TestTheSameStepsAreLateEverywhere(t *testing.T) {
 	for seed := range uint64(1000) {
 		in, _ := randomJourney(rand.New(rand.NewPCG(seed, 0)), core.NewDate(2027, time.March, 1))
-		j, err := JourneyOf(in)
+		j, err := arrivals.JourneyOf(in)
 		var late []string
 		for _, s := range j.Steps {
-			if s.Status == StatusLate {
+			if s.Status == arrivals.StatusLate {
 				late = append(late, s.Key)
 			}
 		}
 		inPhases := 0
-		for _, phase := range Phases {
+		for _, phase := range arrivals.Phases {
 			inPhases += j.Progress(phase).Late
 		}
 		row := j.Lacks(nil, in.Now, 0)

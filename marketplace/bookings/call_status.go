@@ -240,7 +240,7 @@ func (s *CallStatus) standbyEnds(v command.View, a *core.Arrival) core.Instant {
 func (s *CallStatus) check(v command.View, r *core.Room, asked rooms.Findings) error {
 	p := Placement{Room: r, Party: s.party, Nights: s.Nights}
 	for _, x := range s.Asks {
-		p.sent = append(p.sent, x.Request)
+		p.Sent = append(p.Sent, x.Request)
 	}
 	if err := p.refuse(v, asked); err != nil {
 		return err

@@ -70,14 +70,13 @@ type Placement struct {
 	AwayUntil   core.Date    // the latest [core.Room.HostAwayUntil] of the host's rooms
 	DaysAway    []core.Range // see [volunteers.DaysAwayOf]
 	MaybeTaken  []core.Range // see [core.Room.MayShareBedWith]
+	TwinNights  []core.Range // taken in other listings of the same bed
+	Sent        []core.ID    // the requests of the call that is asking
 	Untold      []command.UntoldNights
 	LodgerLimit int // of the home; zero for none
 	Lodgers     int // the most that the home already has on one of the nights
 
-	booking core.ID   // the party's own, whose nights do not count against it
-	sent    []core.ID // the requests of the call that is asking
-
-	twinNights []core.Range // taken in other listings of the same bed
+	booking core.ID // the party's own, whose nights do not count against it
 }
 
 // Check returns which of the asked findings apply. It is pure, and is the only place that decides whether a room will do.
@@ -92,7 +91,7 @@ func (p *Placement) Check(asked rooms.Findings) rooms.Findings {
 	}
 	if asked.Has(rooms.CalendarFindings) {
 		found |= rooms.Taken.If(!p.Room.FreeBut(p.Nights, p.booking)) | rooms.NoGap.If(p.tooClose() != nil) |
-			rooms.Reopening.If(p.reopening() != core.Range{}) | rooms.SameBed.If(core.OverlapsAny(p.twinNights, p.Nights))
+			rooms.Reopening.If(p.reopening() != core.Range{}) | rooms.SameBed.If(core.OverlapsAny(p.TwinNights, p.Nights))
 	}
 	if asked.Has(rooms.TurnedDown | rooms.RefusalFindings | rooms.RequestFindings) {
 		found |= p.checkHistory(asked)
@@ -204,7 +203,7 @@ func (p *Placement) checkHistory(asked rooms.Findings) (found rooms.Findings) {
 			found |= rooms.JustDeclined.If(lately) | rooms.Declined.If(!lately)
 		}
 		switch {
-		case b.State != core.StateRequested, !p.Room.WithGap(b.Dates).Overlaps(p.Nights), slices.Contains(p.sent, b.ID):
+		case b.State != core.StateRequested, !p.Room.WithGap(b.Dates).Overlaps(p.Nights), slices.Contains(p.Sent, b.ID):
 		case theirs:
 			found |= rooms.AskedAlready.If(b.StateAt(p.Now) == core.StateRequested)
 		case asked.Has(rooms.AskedByOthers):

@@ -108,10 +108,10 @@ func (p *Placement) readWorkplaces(v command.View) error {
 func (p *Placement) readTwins(v command.View) error {
 	twins, err := twins(v, p.Room)
 	for _, t := range twins {
-		p.twinNights = core.JoinRanges(append(p.twinNights, t.booked...))
+		p.TwinNights = core.JoinRanges(append(p.TwinNights, t.booked...))
 	}
 	if own, ok := p.Room.BookingByID(p.booking); ok && own.Dates != p.Nights { // a stay can always be shortened
-		p.twinNights = core.SubtractRanges(p.twinNights, core.JoinRanges([]core.Range{own.Held}))
+		p.TwinNights = core.SubtractRanges(p.TwinNights, core.JoinRanges([]core.Range{own.Held}))
 	}
 	return err
 }

@@ -2,12 +2,14 @@ package guests_test
 
 import (
 	"testing"
+	"time"
 
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/markettest/fixture"
 	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/volunteers"
@@ -157,4 +159,12 @@ func TestAGapKnowsWhenItIsThere(t *testing.T) {
 	expect.Equal(t, gaps[0].Shows.Has(lands-22*86400), false)
 	expect.Equal(t, gaps[0].Shows.Has(lands-21*86400), true)
 	expect.Equal(t, gaps[0].Shows.Has(lands+6*86400), true)
+}
+
+func TestANightEndsAtSixInTheMorning(t *testing.T) {
+	for _, day := range []core.Date{core.NewDate(2027, time.January, 14), core.NewDate(2027, time.July, 14)} {
+		six := core.LondonTime(day, 6*time.Hour)
+		expect.Equal(t, guests.NightOf(six-1), day-1)
+		expect.Equal(t, guests.NightOf(six), day)
+	}
 }

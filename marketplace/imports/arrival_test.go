@@ -5,10 +5,12 @@ import (
 
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/imports"
 	"settle.example/settle/marketplace/markettest"
+	"settle.example/settle/marketplace/rooms"
 )
 
 func TestANewWorkplaceReplacesTheUnrecognisedOne(t *testing.T) {
@@ -69,5 +71,21 @@ func TestAnImportedChangeOfAirportClearsTheOldTerminal(t *testing.T) {
 		opened, err := w.Arrival(w.ArrivalIDs()[0]).Opened(lead.View().Opened)
 		expect.NoError(t, err)
 		expect.Equal(t, guests.PersonalOf(opened).Terminal, row.want, row)
+	}
+}
+
+// TestWrappedViewsLoseNothing, in internal/repository, checks the private wrappers.
+func TestEveryPairOfWrappersKeepsWhatTheViewCanDo(t *testing.T) {
+	wrappers := map[string]func(command.View) command.View{
+		"batch":   func(v command.View) command.View { return command.NewBatchView(v) },
+		"dry run": func(v command.View) command.View { return command.DryRun{View: v} },
+		"lost":    func(v command.View) command.View { return &rooms.LostCache{View: v} },
+	}
+	for outerName, outer := range wrappers {
+		for innerName, inner := range wrappers {
+			_, ofCommand := command.ViewAs[command.PastView](outer(inner(struct{ command.PastView }{})))
+			_, ofQuery := command.ViewAs[command.PastView](outer(inner(struct{ command.View }{})))
+			expect.Equal(t, []bool{ofCommand, ofQuery}, []bool{true, false}, outerName, innerName)
+		}
 	}
 }

@@ -1,4 +1,4 @@
-package notice
+package notice_test
 
 import (
 	"os"
@@ -8,6 +8,7 @@ import (
 
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/notice"
 )
 
 // checkStates counts the constants in the source, so that a new state fails here until it has a row.
@@ -20,7 +21,7 @@ func checkStates[S core.BookingState | core.ChangeState | core.PairingState](t *
 	expect.AtLeast(t, len(states), 2, name)
 	for i, state := range states {
 		for _, agreed := range []bool{false, true} {
-			v := VerdictOf(S(i), Circumstances{Agreed: agreed})
+			v := notice.VerdictOf(S(i), notice.Circumstances{Agreed: agreed})
 			expect.Equal(t, v.Kind != 0, v.Silence == "", state, "needs either news or a silence")
 		}
 	}

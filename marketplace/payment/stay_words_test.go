@@ -82,3 +82,24 @@ func TestADefaultInWords(t *testing.T) {
 		expect.Contains(t, payment.DescribeDefault(core.PaymentDefaultSet{From: first, Terms: terms}), want)
 	}
 }
+
+func TestOnlyAStayOfSeveralPeriodsIsSplit(t *testing.T) {
+	from := core.NewDate(2027, 1, 20)
+	for _, c := range []struct {
+		when   core.Frequency
+		nights core.Date
+		want   string
+	}{
+		{core.WeeklyInAdvance, 7, "one payment"},
+		{core.WeeklyInAdvance, 8, "split"},
+		{core.MonthlyInAdvance, 28, "one payment"},
+		{core.MonthlyInAdvance, 40, "split"},
+		{core.MonthlyInArrears, 12, "one payment"},
+		{core.MonthlyInArrears, 13, "split"},
+	} {
+		b := &bookings.BookingDetail{BookingRow: booking(1, core.StateConfirmed, from, c.nights)}
+		set := &core.Entry{Fact: &core.PaymentSet{Booking: b.Booking, Terms: core.PaymentTerms{Payer: core.PayerGuest, When: c.when}}}
+		stay := payment.StayOf(bookings.PaymentFacts{Entries: []*core.Entry{set}}, b, nil)
+		expect.Contains(t, strings.Join(stay.Sentences(), " "), c.want)
+	}
+}

@@ -4,8 +4,10 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
+	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/safety"
 )
 
@@ -101,4 +103,22 @@ func TestALeadKeepsHerOwnReportIfThereIsNoHostToMoveFrom(t *testing.T) {
 	expect.Len(t, s.attention(s.lea).Incidents, 0)
 	s.do(s.lea, safety.Report{Person: s.lea.Arrival(), Kind: safety.KindSafety, Text: "She is afraid at her cousin’s."})
 	expect.Len(t, s.attention(s.lea).Incidents, 1)
+}
+
+func TestAnUnhappyGuestIsNotHiddenByTheirRoommate(t *testing.T) {
+	s := newScheme(t)
+	ada, bea := s.lea.Arrival(), s.lea.Arrival()
+	room := s.hana.Room(func(c *rooms.ListRoom) { c.Facts.Guests = 2 })
+	booking := s.do(s.lea, bookings.RequestBooking{Room: room, Arrivals: []core.ID{ada, bea}, Dates: s.Stay(35, 14)})
+	s.do(s.hana, bookings.AcceptBooking{Booking: booking})
+	s.do(s.lea, bookings.ConfirmBooking{Booking: booking})
+	says := func(from core.Side, guest core.ID, again core.Wish) {
+		s.do(s.lea, safety.Answers{Booking: booking, From: from, Guest: guest, Safe: core.WishYes, Again: again})
+	}
+	says(core.SideGuest, ada, core.WishNo)
+	says(core.SideGuest, bea, core.WishYes)
+	says(core.SideHost, ada, core.WishYes)
+	expect.Len(t, s.attention(s.lea).UnhappyGuests, 1)
+	says(core.SideGuest, ada, core.WishYes)
+	expect.Len(t, s.attention(s.lea).UnhappyGuests, 0)
 }

@@ -1,6 +1,7 @@
 package safety_test
 
 import (
+	"slices"
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
@@ -62,4 +63,78 @@ func TestASharerWhoFeelsUnsafeIsNamed(t *testing.T) {
 	booking := s.do(s.lea, bookings.RequestBooking{Room: room, Arrivals: []core.ID{s.lea.Arrival(), bea}, Dates: s.Stay(35, 14)})
 	s.do(s.lea, safety.Answers{Booking: booking, From: core.SideGuest, Guest: bea, Safe: core.WishNo})
 	expect.Contains(t, all(s, s.lea, safety.Incidents)[0].Text, "Bea Lodger said")
+}
+
+// These are fields of a stop, as it is stored.
+const (
+	storedAct       core.Field = 140
+	storedHidden    core.Field = 145
+	storedAddresses core.Field = 148
+)
+
+// forgedCover drafts an entry that adds one field to a stop, for the stop's first readers. No command would write it.
+func (s *scheme) forgedCover(stop core.ID, field core.Field, value string) core.Draft {
+	first := s.Written()[slices.IndexFunc(s.Written(), func(w markettest.Written) bool { return core.SubjectOf(w.Entry.Ref) == stop })]
+	fact, seal := *first.Entry.Fact.(*core.LeadsNoted), first.Private.Seal[0]
+	fact.Thread, seal.Fields = stop, map[core.Field]string{storedAct: "cover", field: value}
+	return core.Draft{Fact: &fact, Private: core.Private{Seal: []core.Seal{seal}}}
+}
+
+// roomAt lists a new host's room. Lea learns its address when the host accepts a booking.
+func (s *scheme) roomAt(address, outcode string) core.ID {
+	host := s.Join("Olive Host", "RA2", core.RoleHost)
+	room := host.Room(inHome(host.Home(at(address))), func(c *rooms.ListRoom) { c.Facts.Outcode = outcode })
+	s.lea.Booked(host, room, s.lea.Arrival(), s.Stay(40, 14))
+	return room
+}
+
+func TestWhichAddressesAStopCovers(t *testing.T) {
+	covers := func(stopped, other, otherOutcode string) bool {
+		s := newScheme(t)
+		first, second := s.roomAt(stopped, "GU2"), s.roomAt(other, otherOutcode)
+		s.do(s.lea, safety.StopPlacements{Subject: first})
+		return s.clearance(s.lea, second).Stopped
+	}
+	for _, c := range []struct {
+		a, b string
+		same bool
+	}{
+		{"12 High Street", "12, HIGH ST.", true},
+		{"12 High Street, GU2 7XH", "12 High Street, Guildford GU27XH", true},
+		{"3 St John's Rd", "3 St Johns Road", true},
+		{"Rose Cottage, 12 High Street", "12 High St, Guildford", true},
+		{"12 A High Street", "12a High Street", true},
+		{"12 A High Street", "12 High Street", false},
+		{"Rose Cottage, 112 High Street", "12 High Street", false},
+		{"Flat A, 12 High Street", "Flat B, 12 High Street", false},
+		{"12 High Street", "112 High Street", false},
+		{"Flat 1, 12 High Street", "Flat 2, 12 High Street", false},
+		{"Flat 1", "Flat 1, 12 High Street", false},
+	} {
+		expect.Equal(t, covers(c.a, c.b, "GU2"), c.same, c.a, c.b)
+	}
+	expect.Equal(t, covers("12 High Street", "12 High Street", "KT1"), false)
+}
+
+func TestAddressesThatCannotBeReadAreNotTheSame(t *testing.T) {
+	s := newScheme(t)
+	neighbour := s.Join("Nell Next-Door", "RA2", core.RoleHost)
+	unread := neighbour.Room(inHome(neighbour.Home(at("9 Other Street"))))
+	s.hana.Room(inHome(s.hana.Home(at("5 Far Road"))))
+	s.do(s.lea, safety.StopPlacements{Subject: s.hana.Person})
+	expect.Equal(t, s.clearance(s.lea, unread).Stopped, false)
+}
+
+func TestAnAddressThatAnEarlierVersionStoredIsReadLikeAnyOther(t *testing.T) {
+	for address, want := range map[string]bool{
+		"14 Acacia Avenue, Stoughton, Guildford, GU2 7XX": true, "14 Accacia Ave, Surrey, GU2 7XX": true, "16 Acacia Avenue, GU2 7XX": false,
+	} {
+		s := newScheme(t)
+		room := s.roomAt(address, "GU2")
+		stop := s.do(s.lea, safety.StopPlacements{Subject: s.room})
+		s.Later()
+		s.lea.Write(s.forgedCover(stop, storedAddresses, "gu2 14 acacia avenue guildford"))
+		s.duties()
+		expect.Equal(t, s.clearance(s.lea, room).Stopped, want, address)
+	}
 }

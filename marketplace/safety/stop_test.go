@@ -157,11 +157,12 @@ func TestAStoppedVolunteerIsNotSuggested(t *testing.T) {
 func TestAStoppedLeadsOwnEntryCannotHideTheStop(t *testing.T) {
 	s := newScheme(t, core.RoleLead)
 	stop := s.do(s.lea, safety.StopPlacements{Subject: s.room})
+	hiding := s.forgedCover(stop, storedHidden, s.lea.Person.String())
 	s.Later()
-	s.hana.Write(all(s, s.hana, safety.Hiding(stop, s.lea.Person))...)
+	s.hana.Write(hiding)
 	expect.Equal(t, s.clearance(s.lea, s.room).Stopped, true)
 
-	s.otto.Write(all(s, s.otto, safety.Hiding(stop, s.lea.Person))...)
+	s.otto.Write(hiding)
 	expect.Equal(t, s.clearance(s.lea, s.room).Stopped, false, "the same entry counts if another lead writes it")
 }
 

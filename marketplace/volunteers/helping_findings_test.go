@@ -1,17 +1,18 @@
-package volunteers
+package volunteers_test
 
 import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 func TestTheGravestFindingComesFirst(t *testing.T) {
-	expect.Equal(t, (Busy | Stopped | Away).First(), Stopped)
-	expect.Equal(t, (Busy.If(true) | Stopped.If(false)).First(), Busy)
-	expect.Equal(t, Findings(0).First(), None)
+	expect.Equal(t, (volunteers.Busy | volunteers.Stopped | volunteers.Away).First(), volunteers.Stopped)
+	expect.Equal(t, (volunteers.Busy.If(true) | volunteers.Stopped.If(false)).First(), volunteers.Busy)
+	expect.Equal(t, volunteers.Findings(0).First(), volunteers.None)
 }
 
 func TestWhichFindingsALeadCanOverrule(t *testing.T) {
-	expect.Equal(t, (None-1)&^Refuse, TooFar|TooFewSeats|OwnTeam|Avoided|Unsuited|Tried|AskedEnough)
+	expect.Equal(t, (volunteers.None-1)&^volunteers.Refuse, volunteers.TooFar|volunteers.TooFewSeats|volunteers.OwnTeam|volunteers.Avoided|volunteers.Unsuited|volunteers.Tried|volunteers.AskedEnough)
 }

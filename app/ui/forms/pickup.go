@@ -77,32 +77,20 @@ func (d Pickup) present(desk ui.Desk, r recordedPickup) {
 }
 
 // PickupForAll completes a form that records the same pickup for several people.
-func PickupForAll(desk ui.Desk, arrivals []core.ID, form ui.ActForm) ui.ActForm {
+func PickupForAll(desk ui.Desk, people []core.ID, form ui.ActForm) ui.ActForm {
 	q := newPickupQuestions(desk, core.Personal{}, desk.Setting(ui.SettingPhone), false)
 	q.who.SetValue(byTaxi)
 	q.showDetails()
 	form.Content, form.Fields = []fyne.CanvasObject{q.content}, q.fields()
 	form.Command = func() command.Command {
 		var all command.Batch
-		edit := addingPickup(q.read())
-		for _, arrival := range arrivals {
+		edit := arrivals.AddingPickup(q.read())
+		for _, arrival := range people {
 			all.Commands = append(all.Commands, arrangePickup(arrival, edit)...)
 		}
 		return all
 	}
 	return form
-}
-
-// addingPickup replaces a pickup. Without a name or a firm, it only changes the details that were entered.
-func addingPickup(entered core.Personal) func(*core.Personal) {
-	return func(p *core.Personal) {
-		if entered.Taxi != "" || entered.MetBy != "" {
-			p.SetPickup(entered)
-			return
-		}
-		p.TaxiPhone = cmp.Or(entered.TaxiPhone, p.TaxiPhone)
-		p.TaxiFare = cmp.Or(entered.TaxiFare, p.TaxiFare)
-	}
 }
 
 func arrangePickup(arrival core.ID, edit func(*core.Personal)) []command.Command {

@@ -1,9 +1,10 @@
-package forms
+package arrivals_test
 
 import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
+	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/core"
 )
 
@@ -14,7 +15,7 @@ func TestOnlyANewFirmOrNameReplacesATaxi(t *testing.T) {
 		{MetBy: "Ada Price"}: {MetBy: "Ada Price"},
 	} {
 		p := core.Personal{Taxi: "Wey Cars", TaxiPhone: "01632 960123"}
-		addingPickup(entered)(&p)
+		arrivals.AddingPickup(entered)(&p)
 		expect.Equal(t, p, want)
 	}
 }
@@ -22,6 +23,6 @@ func TestOnlyANewFirmOrNameReplacesATaxi(t *testing.T) {
 func TestEnteringNothingKeepsWhoMeetsThem(t *testing.T) {
 	want := core.Personal{MetBy: "Ada Price", MetByPhone: "07700 900123"}
 	p := want
-	addingPickup(core.Personal{})(&p)
+	arrivals.AddingPickup(core.Personal{})(&p)
 	expect.Equal(t, p, want)
 }

@@ -158,11 +158,12 @@ func update(ctx context.Context, s *sqlite.Store, change func(*computer.BackupPl
 		return err
 	}
 	was := p
-	err = cmp.Or(change(&p), save(ctx, s, &p))
+	changeErr := change(&p)
+	saveErr := save(ctx, s, &p) // even after a failure, because files may have been written or removed
 	if p.Folder != was.Folder || p.Problem != was.Problem || !p.Made.Equal(was.Made) || len(p.Files) != len(was.Files) {
 		s.BackupPlanChanged()
 	}
-	return err
+	return cmp.Or(changeErr, saveErr)
 }
 
 func discardSnapshot(s *sqlite.Store) {

@@ -109,7 +109,13 @@ func fill(out *os.File, from string, alive func() error) (err error) {
 	defer func() { err = errors.Join(err, in.Close()) }()
 	for {
 		n, err := io.Copy(out, io.LimitReader(in, 1<<20))
-		if err = cmp.Or(err, out.Sync(), alive()); err != nil || n == 0 {
+		if err == nil {
+			err = out.Sync()
+		}
+		if err == nil {
+			err = alive()
+		}
+		if err != nil || n == 0 {
 			return err
 		}
 	}

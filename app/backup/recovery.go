@@ -2,7 +2,6 @@ package backup
 
 import (
 	"bytes"
-	"cmp"
 	"context"
 	"io"
 	"os"
@@ -54,8 +53,8 @@ func saveRecovery(ctx context.Context, to string, text []byte) error {
 	}
 	err := savefile.Write(ctx, to, "The recovery file", func(w io.Writer) error {
 		_, err := w.Write(text)
-		if file, ok := w.(*os.File); ok {
-			return cmp.Or(err, file.Sync()) // the USB stick may be pulled out at once
+		if file, ok := w.(*os.File); ok && err == nil {
+			return file.Sync() // the USB stick may be pulled out at once
 		}
 		return err
 	})

@@ -63,7 +63,10 @@ func readAgreement(ctx context.Context, from AgreementSource, booking core.ID, n
 		file, write = email.Attachment{Name: "agreement.html", MediaType: "text/html; charset=utf-8"}, report.WriteHTML
 	}
 	var content bytes.Buffer
-	if err := cmp.Or(write(&content, page), accesslog.OfAgreement(&b.Fold.Facts).Record(ctx, from)); err != nil {
+	if err := write(&content, page); err != nil {
+		return nil, err
+	}
+	if err := accesslog.OfAgreement(&b.Fold.Facts).Record(ctx, from); err != nil {
 		return nil, err
 	}
 	file.Content = content.Bytes()

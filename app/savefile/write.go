@@ -62,7 +62,12 @@ func undoing(path string) (func(context.Context) error, error) {
 
 func replaceDurably(ctx context.Context, path string, write func(io.Writer) error) error {
 	defer syncFolder(filepath.Dir(path))
-	return replace(ctx, path, func(part *os.File) error { return cmp.Or(write(part), part.Sync()) })
+	return replace(ctx, path, func(part *os.File) error {
+		if err := write(part); err != nil {
+			return err
+		}
+		return part.Sync()
+	})
 }
 
 // syncFolder makes a rename survive a power cut. It ignores errors, because Windows and some network drives refuse.

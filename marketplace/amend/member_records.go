@@ -46,10 +46,19 @@ func RecordsOfMember(v command.View, person core.ID) (*MemberRecords, error) {
 		}
 		m.Duplicates, parts = append(m.Duplicates, v.System().Persons[id]), append(parts, more...)
 	}
-	if err := cmp.Or(m.readErasure(v), m.readRooms(v), m.readOffers(v)); err != nil {
+	if err := m.readErasure(v); err != nil {
 		return nil, err
 	}
-	if err := cmp.Or(m.readHomes(v, parts), m.readEntries(v, parts)); err != nil {
+	if err := m.readRooms(v); err != nil {
+		return nil, err
+	}
+	if err := m.readOffers(v); err != nil {
+		return nil, err
+	}
+	if err := m.readHomes(v, parts); err != nil {
+		return nil, err
+	}
+	if err := m.readEntries(v, parts); err != nil {
 		return nil, err
 	}
 	slices.SortFunc(m.Entries, func(x, y *core.Entry) int { return cmp.Or(cmp.Compare(x.Clock, y.Clock), x.Ref.Compare(y.Ref)) })

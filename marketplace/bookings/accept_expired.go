@@ -59,7 +59,10 @@ func (c AcceptExpired) Decide(v command.View) ([]core.Draft, error) {
 	if _, writes := command.ViewAs[command.PastView](v); !writes { // a preview cannot fold the new request, so it only checks that
 		return request, err
 	}
-	if err := cmp.Or(err, b.Follow(record)); err != nil {
+	if err != nil {
+		return nil, err
+	}
+	if err := b.Follow(record); err != nil {
 		return nil, err
 	}
 	b.Take(request)

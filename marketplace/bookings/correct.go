@@ -75,7 +75,10 @@ func (c CorrectBooking) run(v command.View, first ...command.Command) (*correcti
 	}
 	x := &correcting{CorrectBooking: c, batch: command.NewBatchView(v), was: b, now: core.InstantOf(v.Now())}
 	x.side = r.SideOf(v.System(), b, v.Actor(), x.now.Date())
-	if err := cmp.Or(x.check(r), x.batch.Follow(r.ID)); err != nil {
+	if err := x.check(r); err != nil {
+		return nil, err
+	}
+	if err := x.batch.Follow(r.ID); err != nil {
 		return nil, err
 	}
 	for _, command := range first {
@@ -313,7 +316,13 @@ func TakeBack(v command.View, b *core.Booking, room core.ID, why core.Reason) ([
 	switch {
 	case b.State == core.StateArrived:
 		batch := command.NewBatchView(v)
-		if err := cmp.Or(batch.Follow(room), batch.Decide(UndoArrival{Booking: b.ID}), batch.Decide(cancel)); err != nil {
+		if err := batch.Follow(room); err != nil {
+			return nil, err
+		}
+		if err := batch.Decide(UndoArrival{Booking: b.ID}); err != nil {
+			return nil, err
+		}
+		if err := batch.Decide(cancel); err != nil {
 			return nil, err
 		}
 		return batch.Drafts, nil

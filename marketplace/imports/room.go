@@ -192,7 +192,10 @@ func (c ImportRoom) update(v *command.BatchView, id core.ID) ([]core.Draft, erro
 	if c.Words.Title != "" {
 		change.Words = &c.Words
 	}
-	if err := cmp.Or(c.addHostDetails(v, r, &change), c.fillAnswers(v, r, &change)); err != nil {
+	if err := c.addHostDetails(v, r, &change); err != nil {
+		return nil, err
+	}
+	if err := c.fillAnswers(v, r, &change); err != nil {
 		return nil, err
 	}
 	moves, err := change.LeavesHouse(v, r)

@@ -58,7 +58,10 @@ func (c ImportStay) correct(v command.View) ([]core.Draft, error) {
 		return nil, core.Errorf(core.Invalid, "The list does not say that the host has agreed to this change. Enter “Confirmed” under “Status”.")
 	default:
 		change := bookings.ProposeChange{Booking: b.ID, Side: core.SideGuest, Dates: f.Nights, Week: f.Week}
-		err = cmp.Or(batch.Decide(change), batch.Decide(bookings.AnswerChange{Booking: b.ID, Agree: true}))
+		err = batch.Decide(change)
+		if err == nil {
+			err = batch.Decide(bookings.AnswerChange{Booking: b.ID, Agree: true})
+		}
 	}
 	if err != nil {
 		return nil, err

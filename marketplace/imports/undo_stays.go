@@ -219,5 +219,8 @@ func (u *undoing) checkUnused(v command.PastView, d *dependants) error {
 	if err == nil && len(bookings)+len(pairings) == 0 { // this user cannot see them
 		return errTouched
 	}
-	return cmp.Or(err, d.check(bookings, pairings))
+	if err != nil {
+		return err
+	}
+	return d.check(bookings, pairings)
 }

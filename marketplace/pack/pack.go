@@ -108,7 +108,10 @@ func readWithoutPhotos(ctx context.Context, from Source, arrival core.ID, now ti
 	if err != nil {
 		return nil, err
 	}
-	if err = cmp.Or(p.readContacts(ctx, from), p.readEnded(ctx, from)); err != nil {
+	if err := p.readContacts(ctx, from); err != nil {
+		return nil, err
+	}
+	if err := p.readEnded(ctx, from); err != nil {
 		return nil, err
 	}
 	near := volunteers.OfferFilter{Kind: new(core.OfferWorship), OpenOnly: true, Limit: maxWorship}
@@ -159,7 +162,10 @@ func readPlans(ctx context.Context, from Source, arrival core.ID, now time.Time)
 		}
 	}
 	slices.SortFunc(p.stays, func(a, b stay) int { return cmp.Compare(a.Dates.From, b.Dates.From) })
-	err = cmp.Or(p.readStopped(ctx, from), p.readLeadPhone(ctx, from))
+	err = p.readStopped(ctx, from)
+	if err == nil {
+		err = p.readLeadPhone(ctx, from)
+	}
 	p.dropMistypedNumbers()
 	return p, err
 }

@@ -98,7 +98,16 @@ func Propose(ref *assets.Reference, versions []rooms.CapPolicy, c Change) (*Prop
 		p.restoreAreas(&base.Cap, versions)
 	}
 	p.takeBuiltIn(c, len(base.Areas) == 0)
-	if err := cmp.Or(p.applyFile(c), p.raiseAll(c), p.enterAverages(c), p.setServices(c, &base.Cap)); err != nil {
+	if err := p.applyFile(c); err != nil {
+		return nil, err
+	}
+	if err := p.raiseAll(c); err != nil {
+		return nil, err
+	}
+	if err := p.enterAverages(c); err != nil {
+		return nil, err
+	}
+	if err := p.setServices(c, &base.Cap); err != nil {
 		return nil, err
 	}
 	p.Cap.Areas = sortedAreas(p.areas)

@@ -96,7 +96,10 @@ func (a *asking) fillBookingGap(ctx context.Context, r *bookings.BookingRow) err
 		hasOthers, err := one(ctx, a, `SELECT 1 FROM booking b CROSS JOIN booking_person p ON p.booking = b.booking
 			WHERE b.id = ? AND p.arrival NOT IN `+supported, []any{r.Booking, a.me.Person}, nil)
 		if hasOthers || err != nil {
-			return cmp.Or(err, a.fillHostsProblem(ctx, r))
+			if err != nil {
+				return err
+			}
+			return a.fillHostsProblem(ctx, r)
 		}
 	}
 	var guest core.ID // any of those who share it

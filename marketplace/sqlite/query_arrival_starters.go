@@ -67,7 +67,10 @@ func (a *asking) starters(ctx context.Context, w where) (map[core.ID]arrivals.St
 		if arrival.Erased || !arrival.LookedAfterBy(a.sys, a.me, a.today) {
 			starter = arrivals.Starter{Lead: starter.Lead}
 		}
-		if err := cmp.Or(a.nameMember(ctx, &starter.Lead), a.nameMember(ctx, &starter.Manager)); err != nil {
+		if err := a.nameMember(ctx, &starter.Lead); err != nil {
+			return nil, err
+		}
+		if err := a.nameMember(ctx, &starter.Manager); err != nil {
 			return nil, err
 		}
 		all[id] = starter

@@ -77,7 +77,16 @@ func (s *Store) BookingDetail(ctx context.Context, id core.ID) (bookings.Booking
 		if err := a.fillParties(ctx, &d, r); err != nil {
 			return err
 		}
-		return cmp.Or(a.fillMovedGuests(ctx, &d), a.fillSteps(ctx, &d), a.bookingWaiting(ctx, &d, r), a.fillUnreadable(ctx, &d, r))
+		if err := a.fillMovedGuests(ctx, &d); err != nil {
+			return err
+		}
+		if err := a.fillSteps(ctx, &d); err != nil {
+			return err
+		}
+		if err := a.bookingWaiting(ctx, &d, r); err != nil {
+			return err
+		}
+		return a.fillUnreadable(ctx, &d, r)
 	})
 	return d, err
 }

@@ -153,7 +153,10 @@ func (a *asking) stayPlans(ctx context.Context, condition string, args ...any) (
 			r.State = planStates[r.state]
 		}
 		r.AgreedDates, r.AgreedWeek = r.Dates, r.Week
-		err = cmp.Or(a.fillPlanLead(ctx, &r.planRow), a.fillPlanGuests(ctx, &r.Plan))
+		err = a.fillPlanLead(ctx, &r.planRow)
+		if err == nil {
+			err = a.fillPlanGuests(ctx, &r.Plan)
+		}
 		all = append(all, r.Plan)
 	}
 	return all, err
@@ -333,7 +336,10 @@ func (a *asking) reminder(ctx context.Context, p *coming.Plan) (notice.Prompt, e
 	if err != nil || len(found) == 0 {
 		return reminder, err
 	}
-	err = cmp.Or(a.fillEmailTerms(ctx, &found[0]), a.introduceByEmail(ctx, &found[0]))
+	err = a.fillEmailTerms(ctx, &found[0])
+	if err == nil {
+		err = a.introduceByEmail(ctx, &found[0])
+	}
 	return reminder.Introducing(&found[0]), err
 }
 

@@ -36,7 +36,10 @@ func (a *asking) describeOpenly(ctx context.Context, p *coming.Plan, toHost bool
 
 func (a *asking) describePlan(ctx context.Context, p *coming.Plan) error {
 	isHost := !p.Person.IsZero() && p.Person == a.me.Person
-	if err := cmp.Or(a.describeOpenly(ctx, p, isHost), a.describeLead(ctx, p)); err != nil {
+	if err := a.describeOpenly(ctx, p, isHost); err != nil {
+		return err
+	}
+	if err := a.describeLead(ctx, p); err != nil {
 		return err
 	}
 	if !p.IsStay() {

@@ -20,7 +20,16 @@ type oldValues map[string]string
 
 // add takes the values that differ. The rows fill the last columns, and is may be nil.
 func (o oldValues) add(ctx context.Context, q querier, id core.ID, columns []string, was, is row) error {
-	if err := cmp.Or(was.resolveRefs(ctx, q), was.convert(), is.resolveRefs(ctx, q), is.convert()); err != nil {
+	if err := was.resolveRefs(ctx, q); err != nil {
+		return err
+	}
+	if err := was.convert(); err != nil {
+		return err
+	}
+	if err := is.resolveRefs(ctx, q); err != nil {
+		return err
+	}
+	if err := is.convert(); err != nil {
 		return err
 	}
 	for i, name := range columns[len(columns)-len(was):] {

@@ -1,7 +1,6 @@
 package sqlite
 
 import (
-	"cmp"
 	"context"
 	"maps"
 	"slices"
@@ -33,7 +32,10 @@ func (a *asking) agreements(ctx context.Context, orgs []string, about core.ID) (
 	if err != nil || len(all) == 0 {
 		return nil, err
 	}
-	if err := cmp.Or(a.fillNewLeads(ctx, all), a.replaceStoppedLeads(ctx, all)); err != nil {
+	if err := a.fillNewLeads(ctx, all); err != nil {
+		return nil, err
+	}
+	if err := a.replaceStoppedLeads(ctx, all); err != nil {
 		return nil, err
 	}
 	if err := a.fillGiven(ctx, all); err != nil {
@@ -49,7 +51,13 @@ func (a *asking) agreements(ctx context.Context, orgs []string, about core.ID) (
 		}
 		g.Reach, g.LeadNumberAt = reaches[g.Person], leadNumbers[g.ID]
 		moved := g.Moved
-		if err := cmp.Or(a.fillLandingNews(ctx, g), a.fillIntroduction(ctx, g), a.fillHeard(ctx, g, moved)); err != nil {
+		if err := a.fillLandingNews(ctx, g); err != nil {
+			return nil, err
+		}
+		if err := a.fillIntroduction(ctx, g); err != nil {
+			return nil, err
+		}
+		if err := a.fillHeard(ctx, g, moved); err != nil {
 			return nil, err
 		}
 		if _, err := a.fillDelivery(ctx, g); err != nil {
@@ -316,7 +324,9 @@ func (a *asking) pairingAgreements(ctx context.Context, args []any) (all []notic
 		if g.Help != core.OfferPickup {
 			g.Lands = 0
 		}
-		err = cmp.Or(err, a.stagePairing(ctx, &g, p))
+		if err == nil {
+			err = a.stagePairing(ctx, &g, p)
+		}
 		switch {
 		case a.sys.Reachable(g.Person):
 			g.Delivery = map[core.Instant]computer.Delivery{}
@@ -325,7 +335,9 @@ func (a *asking) pairingAgreements(ctx context.Context, args []any) (all []notic
 			g.Introduction = notice.Introduction{Version: strconv.FormatUint(uint64(briefed), 10), Since: briefed.Instant()}
 		default:
 			g.Introduction.Version = "help"
-			err = cmp.Or(err, a.fillNewNumber(ctx, &g, briefed.Instant()))
+			if err == nil {
+				err = a.fillNewNumber(ctx, &g, briefed.Instant())
+			}
 		}
 		if err == nil && g.Delivery != nil && g.Stage == notice.Confirmed && g.Lands > a.now {
 			err = a.introduceIfUnheard(ctx, &g, briefed.Instant())

@@ -133,7 +133,10 @@ func (a *asking) fillHeard(ctx context.Context, g *notice.Agreement, moved core.
 	if heard.Exact { // a later call by someone who had not heard of it is what made the difference
 		g.TermsAt = max(g.TermsAt, heard.At)
 	}
-	return cmp.Or(err, a.leaveOldRent(ctx, g))
+	if err != nil {
+		return err
+	}
+	return a.leaveOldRent(ctx, g)
 }
 
 // lastHearing has no terms unless they were recorded.

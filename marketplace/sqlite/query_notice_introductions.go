@@ -123,7 +123,10 @@ func (a *asking) introduceByLead(ctx context.Context, g *notice.Agreement) error
 		}
 		g.Introduction.Guests = append(g.Introduction.Guests, told)
 	}
-	return cmp.Or(src.err, a.introduceLead(ctx, g, guests[0], g.ID))
+	if src.err != nil {
+		return src.err
+	}
+	return a.introduceLead(ctx, g, guests[0], g.ID)
 }
 
 // introduceByEmail adds the details that this node may email. It only uses releases, even if it can read the originals.
@@ -177,7 +180,10 @@ func guestIn(fields map[core.Field]string) notice.Guest {
 func (a *asking) introduceLead(ctx context.Context, g *notice.Agreement, guest expectedGuest, about core.ID) error {
 	p := planRow{arrival: guest.arrival, named: guest.named, asked: guest.asked}
 	p.ID = about
-	err := cmp.Or(a.fillPlanLead(ctx, &p), a.describeLead(ctx, &p.Plan))
+	err := a.fillPlanLead(ctx, &p)
+	if err == nil {
+		err = a.describeLead(ctx, &p.Plan)
+	}
 	if p.LeadPhone.Text != "" {
 		g.Introduction.Lead = p.LeadPhone.Text + " (" + p.LeadName + ")"
 	}

@@ -1,7 +1,6 @@
 package sqlite
 
 import (
-	"cmp"
 	"context"
 	"encoding/hex"
 	"slices"
@@ -40,12 +39,23 @@ func (s *Store) Requests(ctx context.Context, ids []core.ID) (map[core.ID][]noti
 			}
 			notices, err := a.noticesForUser(ctx, rows)
 			request := rows[0].Request()
-			src.keep(cmp.Or(err, request.Describe(src.View()), a.fillEmailTerms(ctx, request.Agreement)))
+			if err == nil {
+				err = request.Describe(src.View())
+			}
+			if err == nil {
+				err = a.fillEmailTerms(ctx, request.Agreement)
+			}
+			if err != nil {
+				return err
+			}
 			src.keep(a.fillLeadsNumber(ctx, request.Agreement))
 			request.Guest, request.Needs = src.GuestName(id, request.Arrival), src.BookingRow(id).Needs
 			rows[0].Details, all[id] = request.Details, append(notices, request)
 			if g := &rows[0]; g.Stage == notice.Confirmed && (!g.Moved.IsZero() || len(g.Changes) > 0) { // a reply may quote names and numbers
-				src.keep(cmp.Or(g.Describe(src.View()), a.introduceByLead(ctx, g)))
+				if err := g.Describe(src.View()); err != nil {
+					return err
+				}
+				src.keep(a.introduceByLead(ctx, g))
 			}
 		}
 		return src.err

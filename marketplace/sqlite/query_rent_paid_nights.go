@@ -91,7 +91,9 @@ func (a *asking) addMergedNights(ctx context.Context, kept *keptNights, person c
 	hasOtherNights := func(record core.ID) bool { return len(kept.merged[record]) > 0 }
 	for _, b := range bookings {
 		if slices.ContainsFunc(b.Everyone, hasOtherNights) {
-			err = cmp.Or(err, a.addExported(ctx, kept, b.Booking))
+			if err == nil {
+				err = a.addExported(ctx, kept, b.Booking)
+			}
 		}
 	}
 	if err != nil || !slices.ContainsFunc(records, hasOtherNights) {

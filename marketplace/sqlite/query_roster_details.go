@@ -42,7 +42,10 @@ func (q *rosterQuery) complete(ctx context.Context, people []*roster.Person) err
 			wanted = append(wanted, p)
 		}
 	}
-	err := cmp.Or(q.assess(ctx, wanted), q.identify(ctx, wanted))
+	err := q.assess(ctx, wanted)
+	if err == nil {
+		err = q.identify(ctx, wanted)
+	}
 	for _, p := range wanted {
 		p.Complete = true
 	}

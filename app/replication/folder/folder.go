@@ -127,7 +127,8 @@ func (f *Folder) visit(ctx context.Context, path string, flush bool) (Report, er
 		needed, err = p.write(flush)
 		p.tidy(needed) // even after a failure, as it may free the space
 	}
-	err = cmp.Or(err, f.saved.save(f.store.Dir(), p.memory))
+	saveErr := f.saved.save(f.store.Dir(), p.memory) // even after a failure, so that what was done is remembered
+	err = cmp.Or(err, saveErr)
 	return p.report(err), err
 }
 

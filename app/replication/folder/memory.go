@@ -119,7 +119,10 @@ func (s *savedMemory) save(dataDir string, m *memory) error {
 	}
 	*s = savedMemory{text: text, decoded: *m.clone()}
 	path := filepath.Join(dataDir, memoryName)
-	if err := cmp.Or(os.WriteFile(path+".new", text, 0o600), identity.Belong(path+".new")); err != nil {
+	if err := os.WriteFile(path+".new", text, 0o600); err != nil {
+		return err
+	}
+	if err := identity.Belong(path + ".new"); err != nil {
 		return err
 	}
 	return disk.Rename(path+".new", path)

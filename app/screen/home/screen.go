@@ -1,7 +1,6 @@
 package home
 
 import (
-	"cmp"
 	"context"
 	"slices"
 	"time"
@@ -163,7 +162,10 @@ func (s *screen) read(ctx context.Context, now time.Time, me command.Me) (d page
 	if err != nil {
 		return d, err
 	}
-	if err := cmp.Or(travel.AddTo(ctx, s.data, d.First, now), travel.AddTo(ctx, s.data, d.Tasks, now)); err != nil {
+	if err := travel.AddTo(ctx, s.data, d.First, now); err != nil {
+		return d, err
+	}
+	if err := travel.AddTo(ctx, s.data, d.Tasks, now); err != nil {
 		return d, err
 	}
 	d.conflicts = map[core.ID]standing.Conflict{}

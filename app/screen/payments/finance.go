@@ -2,7 +2,6 @@ package payments
 
 import (
 	"bytes"
-	"cmp"
 	"context"
 	"io"
 
@@ -57,7 +56,10 @@ func (s *screen) financeRow(m *payment.Month, file *listFile) fyne.CanvasObject 
 func (s *screen) withList(draft notice.Draft, m *payment.Month, file listFile) ui.WriteEmails {
 	return func(ctx context.Context, folder string, _ func(int, int)) error {
 		var list bytes.Buffer
-		if err := cmp.Or(file.write(&list), s.desk.RecordExport(ctx, accesslog.Of(accesslog.RentOwed, m.People()))); err != nil {
+		if err := file.write(&list); err != nil {
+			return err
+		}
+		if err := s.desk.RecordExport(ctx, accesslog.Of(accesslog.RentOwed, m.People())); err != nil {
 			return err
 		}
 		attached := email.Attachment{Name: file.name, MediaType: "application/octet-stream", Content: list.Bytes()}

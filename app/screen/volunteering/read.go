@@ -53,7 +53,10 @@ func readPage(ctx context.Context, data Data, me command.Me, r ui.Route) (got pa
 	}
 	got.forOthers = countRows(got.pairings, needsLeadsAnswer)
 	got.pairings = slices.DeleteFunc(got.pairings, func(p volunteers.PairingRow) bool { return !isOwn(me, p) })
-	err = cmp.Or(got.readLeads(ctx, data), got.readVolunteer(ctx, data, volunteers.OfferFilter{Mine: true}))
+	err = got.readLeads(ctx, data)
+	if err == nil {
+		err = got.readVolunteer(ctx, data, volunteers.OfferFilter{Mine: true})
+	}
 	return got, err
 }
 

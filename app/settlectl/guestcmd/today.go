@@ -125,7 +125,10 @@ func (c *TodayCmd) Run(e *cli.Env) error {
 		if err != nil {
 			return err
 		}
-		if err := cmp.Or(travel.AddTo(e.Ctx, s, a.First, e.Time()), travel.AddTo(e.Ctx, s, a.Tasks, e.Time())); err != nil {
+		if err := travel.AddTo(e.Ctx, s, a.First, e.Time()); err != nil {
+			return err
+		}
+		if err := travel.AddTo(e.Ctx, s, a.Tasks, e.Time()); err != nil {
 			return err
 		}
 		return e.Answer(agendaOut(&a), func(p *cli.Paper) {

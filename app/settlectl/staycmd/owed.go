@@ -103,7 +103,10 @@ func (c *OwedCmd) Run(e *cli.Env) error {
 
 func (c *OwedCmd) exportAndPrint(e *cli.Env, s *sqlite.Store, me command.Me, m *payment.Month) (err error) {
 	if c.Drafts != "" { // a refusal after the export would leave the user unsure whether it was recorded
-		if err := cmp.Or(savefile.CheckEmptyFolder(c.Drafts), e.CheckPrivate(c.Drafts)); err != nil {
+		if err := savefile.CheckEmptyFolder(c.Drafts); err != nil {
+			return err
+		}
+		if err := e.CheckPrivate(c.Drafts); err != nil {
 			return err
 		}
 	}

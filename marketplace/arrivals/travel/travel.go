@@ -5,7 +5,6 @@
 package travel
 
 import (
-	"cmp"
 	"context"
 	"slices"
 	"strings"
@@ -164,7 +163,10 @@ func Read(ctx context.Context, from Source, arrival core.ID, now time.Time) (Che
 	}
 	c.addPack(p)
 	c.dateLateGap(p)
-	if err := cmp.Or(c.addReported(ctx, from, p, now), c.addUntold(ctx, from, arrival)); err != nil {
+	if err := c.addReported(ctx, from, p, now); err != nil {
+		return Check{}, err
+	}
+	if err := c.addUntold(ctx, from, arrival); err != nil {
 		return Check{}, err
 	}
 	if p.LacksSafetyDates() {

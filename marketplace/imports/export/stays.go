@@ -45,7 +45,10 @@ func (x *export) readStays(ctx context.Context) error {
 		x.Notes = append(x.Notes, fmt.Sprintf("Bookings whose past nights are left out because no arrival is recorded: %d. "+
 			"Record those arrivals, then export again.", unrecorded))
 	}
-	return cmp.Or(err, x.store.WithView(ctx, func(v command.View) error {
+	if err != nil {
+		return err
+	}
+	return x.store.WithView(ctx, func(v command.View) error {
 		rooms := map[core.ID]*core.Room{}
 		for i := range stays {
 			s := &stays[i]
@@ -64,7 +67,7 @@ func (x *export) readStays(ctx context.Context) error {
 			x.addBooking(table, s, rooms[s.Room], names)
 		}
 		return nil
-	}))
+	})
 }
 
 func (x *export) addBooking(table *sheet, s *nights.Stay, r *core.Room, names map[core.ID]string) {

@@ -52,7 +52,10 @@ func (p *Plan) dropOldValues(ctx context.Context, store Store, rows []row) (kept
 					continue
 				}
 				if r.record = id; err == nil && !id.IsZero() {
-					err = cmp.Or(p.dropGuesses(v, r), p.dropOld(v, p.pastOf(v, r), id, r))
+					err = p.dropGuesses(v, r)
+					if err == nil {
+						err = p.dropOld(v, p.pastOf(v, r), id, r)
+					}
 				}
 				if err != nil {
 					return err
@@ -125,7 +128,10 @@ func (p *Plan) dropGuesses(v command.View, r *row) error {
 			f.Org = known.Org
 		}
 		r.command = c
-		return cmp.Or(err, p.keepWorries(v, r.source, records[0], c.Journey))
+		if err != nil {
+			return err
+		}
+		return p.keepWorries(v, r.source, records[0], c.Journey)
 	case imports.ImportRoom:
 		room, err := v.Room(r.record)
 		if err != nil {

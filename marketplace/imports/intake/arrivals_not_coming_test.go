@@ -1,6 +1,9 @@
 package intake_test
 
 import (
+	"context"
+	"errors"
+	"fmt"
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
@@ -9,6 +12,7 @@ import (
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/diary"
 	"settle.example/settle/marketplace/guests"
+	"settle.example/settle/marketplace/imports/intake"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/volunteers"
 )
@@ -104,4 +108,23 @@ func TestClosingTheRecordEndsItsReminder(t *testing.T) {
 		w.do(guests.ReopenArrival{Arrival: reminder.About})
 		expect.Len(t, must(safety.ReadAll(t.Context(), w.here, diary.Due))(w), 0)
 	}
+}
+
+// failsOnFollowUps is a store whose disk fails on the batch that follows the rows.
+type failsOnFollowUps struct{ intake.Store }
+
+func (s failsOnFollowUps) Do(ctx context.Context, c command.Command) (command.Receipt, error) {
+	if _, isFollowUp := c.(command.Batch); isFollowUp {
+		return command.Receipt{}, errors.New("the disk has failed")
+	}
+	return s.Store.Do(ctx, c)
+}
+
+func TestAnImportSavesNoReminderAfterItHasFailed(t *testing.T) {
+	w := withBuddy(t)
+	p := w.preview("arrivals", "Ref,Name,Arrival date,Status,rent_payer\nA3,Cy Third,16/05/2027 10:00,,Trust\n"+ada+"10/05/2027 10:00,Withdrawn,")
+	expect.Len(t, p.Reminders, 1)
+	_, err := p.Apply(t.Context(), failsOnFollowUps{w.here}, nil)
+	expect.Contains(t, fmt.Sprint(err), "the disk has failed")
+	expect.Len(t, w.notesAbout("Ada"), 0)
 }

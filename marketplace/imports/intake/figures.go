@@ -206,7 +206,10 @@ func (r *figureReader) readRow(row *Row) error {
 		r.years[key.year] = &read
 		return nil
 	}
-	return cmp.Or(addSurvey(r.years[key.year], read), r.addGroup(key, read, row.Line))
+	if err := addSurvey(r.years[key.year], read); err != nil {
+		return err
+	}
+	return r.addGroup(key, read, row.Line)
 }
 
 func (r *figureReader) keyOf(row *Row) (key figureRowKey, err error) {

@@ -1,7 +1,6 @@
 package intake
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -58,7 +57,10 @@ func (p *Plan) Apply(ctx context.Context, store Store, progress func(done, all i
 			progress(p.done, all)
 		}
 	}
-	if err := cmp.Or(p.followUp(ctx, store), p.remind(ctx, store)); err != nil {
+	if err := p.followUp(ctx, store); err != nil {
+		return p.result(), err
+	}
+	if err := p.remind(ctx, store); err != nil {
 		return p.result(), err
 	}
 	return p.result(), p.noteAnswers(ctx, store)

@@ -35,17 +35,21 @@ func (p *Plan) recognise(ctx context.Context, store Store, rows []row) ([]row, e
 		d := indexArrivals(known)
 		p.arrivals = d
 		d.fromStays = func(arrival core.ID) (only bool) {
-			err = cmp.Or(err, inspect(ctx, store, func(v command.View) error {
-				only = onlyFromStays(v, p.memory, arrival)
-				return nil
-			}))
+			if err == nil {
+				err = inspect(ctx, store, func(v command.View) error {
+					only = onlyFromStays(v, p.memory, arrival)
+					return nil
+				})
+			}
 			return only
 		}
 		d.isSame = func(i int, who *person) (same bool) {
-			err = cmp.Or(err, inspect(ctx, store, func(v command.View) (err error) {
-				same, err = hadName(v, known[i].Arrival, who)
-				return err
-			}))
+			if err == nil {
+				err = inspect(ctx, store, func(v command.View) (err error) {
+					same, err = hadName(v, known[i].Arrival, who)
+					return err
+				})
+			}
 			other := OtherName{who.line, spreadsheet.Short(who.name), spreadsheet.Short(nameOf(&known[i].Personal))}
 			if !same && !slices.Contains(p.OtherNames, other) {
 				p.OtherNames = append(p.OtherNames, other)

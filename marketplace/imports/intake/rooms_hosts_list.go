@@ -64,21 +64,25 @@ func newHostList(ctx context.Context, store Store, t *Table, read *Reading, o *R
 		l.help = offers.Mapping["kind"]
 	}
 	l.wasListedAs = func(room core.ID, outcode, title string) (was bool) {
-		l.err = cmp.Or(l.err, inspect(ctx, store, func(v command.View) (err error) {
-			was, err = reimport.WasListedAs(v, room, outcode, title)
-			return err
-		}))
+		if l.err == nil {
+			l.err = inspect(ctx, store, func(v command.View) (err error) {
+				was, err = reimport.WasListedAs(v, room, outcode, title)
+				return err
+			})
+		}
 		return was
 	}
 	l.hasBlocks = func(room core.ID, nights core.Range) (has bool) {
 		if !t.emailed && !read.says("from") && !read.says("until") {
 			return false
 		}
-		l.err = cmp.Or(l.err, inspect(ctx, store, func(v command.View) error {
-			r, err := v.Room(room)
-			has = err == nil && slices.ContainsFunc(r.Blocks, func(b core.Block) bool { return b.From < nights.To && nights.From < b.To })
-			return err
-		}))
+		if l.err == nil {
+			l.err = inspect(ctx, store, func(v command.View) error {
+				r, err := v.Room(room)
+				has = err == nil && slices.ContainsFunc(r.Blocks, func(b core.Block) bool { return b.From < nights.To && nights.From < b.To })
+				return err
+			})
+		}
 		return has
 	}
 	if l.members, err = indexMembers(ctx, store); err != nil {

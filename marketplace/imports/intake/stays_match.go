@@ -91,7 +91,10 @@ func (l *stayList) match(ctx context.Context, store Store) error {
 	}
 	return inspect(ctx, store, func(v command.View) error {
 		l.view, l.today = v, core.DateOf(v.Now())
-		if err := cmp.Or(l.readStays(), l.readPayments()); err != nil {
+		if err := l.readStays(); err != nil {
+			return err
+		}
+		if err := l.readPayments(); err != nil {
 			return err
 		}
 		rows := slices.DeleteFunc(slices.Clone(l.rows), func(r *stayRow) bool { return r.reason != "" })
@@ -310,7 +313,8 @@ func (l *stayList) complete(r *stayRow) {
 	if f.Nights.To > l.today {
 		return
 	}
-	f.Group, f.Room = core.PlainGroup(f.Group), cmp.Or(f.Room, l.idFor(r.where, f))
+	place := l.idFor(r.where, f) // even if this row has its room, because later IDs depend on the numbering
+	f.Group, f.Room = core.PlainGroup(f.Group), cmp.Or(f.Room, place)
 	if f.Stay = was.Stay; r.was == nil {
 		f.Stay = l.newID("stay", f)
 	}

@@ -89,7 +89,10 @@ func (p *Page) read(v command.View, shown query.Shown, person core.ID) error {
 	}
 	if room, err := v.Room(person); err == nil && !room.Facts.OfOrganisation() {
 		if person = room.HostPerson(); person.IsZero() {
-			return cmp.Or(p.readListed(v, room), p.readHosting(v, shown))
+			if err := p.readListed(v, room); err != nil {
+				return err
+			}
+			return p.readHosting(v, shown)
 		}
 	}
 	merges, err := v.Index().Merges()

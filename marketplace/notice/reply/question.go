@@ -68,12 +68,15 @@ func (p *planner) readQuestions(references []string) error {
 		}
 	}
 	notices, err := p.store.Requests(p.ctx, ids)
-	return cmp.Or(err, p.store.WithView(p.ctx, func(v command.View) (err error) {
+	if err != nil {
+		return err
+	}
+	return p.store.WithView(p.ctx, func(v command.View) (err error) {
 		for i := 0; i < len(ids) && err == nil; i++ {
 			p.known[notice.TagOf(ids[i]).Reference], err = questions(v, ids[i], notices[ids[i]])
 		}
 		return err
-	}))
+	})
 }
 
 // questions returns a request, then any changes that its host or driver was asked about.

@@ -67,7 +67,10 @@ func (p *planner) readSenders() error {
 	for _, r := range rooms {
 		add(r.Email, sender{})
 	}
-	return cmp.Or(err, arrivalsErr, roomsErr, p.store.WithView(p.ctx, func(v command.View) error {
+	if err := cmp.Or(err, arrivalsErr, roomsErr); err != nil {
+		return err
+	}
+	return p.store.WithView(p.ctx, func(v command.View) error {
 		for id, person := range v.System().Persons {
 			text, textErr := v.Text(person.Name)
 			contact, err := members.ContactOf(v, id)
@@ -80,7 +83,7 @@ func (p *planner) readSenders() error {
 			add(contact.Email, sender{name: text[core.FieldName], person: id, helps: person.Roles.Has(core.RoleHost | core.RoleVolunteer)})
 		}
 		return nil
-	}))
+	})
 }
 
 // senderOf also goes by name, because people write from addresses that are not recorded.

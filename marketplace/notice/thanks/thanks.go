@@ -3,7 +3,6 @@
 package thanks
 
 import (
-	"cmp"
 	"slices"
 
 	"settle.example/settle/marketplace/command"
@@ -32,7 +31,10 @@ func address(v command.View, a *notice.Agreement) error {
 	}
 	a.Person, a.Lead, a.GuestOrg = merges.Kept(a.Person), me.Person, me.Org // the writer signs it
 	a.Contact, err = members.ContactChoicesOf(v, a.Person)
-	return cmp.Or(err, a.Describe(v))
+	if err != nil {
+		return err
+	}
+	return a.Describe(v)
 }
 
 // concerns returns what the user may know against inviting the person back.

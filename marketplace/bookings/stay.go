@@ -289,7 +289,7 @@ func (p *party) note(v command.View, r *core.Room, nights core.Range, week core.
 			return core.Draft{}, core.Errorf(core.NotFree, "The nights from %s have already been recorded for this guest.", both).On("dates")
 		}
 	}
-	if err := cmp.Or(CheckNobodyElse(r, core.ID{}, nights), p.refuseImported(v, nights)); err != nil {
+	if err := cmp.Or(CheckUnbooked(v, r, p.facts.People, nights), p.refuseImported(v, nights)); err != nil {
 		return core.Draft{}, err
 	}
 	d, err := p.draft(v, r, nights, text)

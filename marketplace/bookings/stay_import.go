@@ -87,12 +87,24 @@ func AgreeImportedStay(v command.View, f *core.StayImported, id core.ID, request
 	waits := !rooms.KeptBy(r, v.Actor().Device)
 	if waits { // before the consent, so that the keeper has it when it answers
 		b.Take([]core.Draft{{Fact: &core.StayAgreed{Org: booking.Facts.GuestOrg, Booking: id, Room: r.ID, From: f.Nights.From}}})
+	} else {
+		b.Take(releaseWithdrawn(r))
 	}
 	if err := b.Decide(AcceptBooking{Booking: id, Via: core.ViaPhone}); err != nil || waits {
 		return b.Drafts, err
 	}
 	confirmed, err := ConfirmStay(b, id, f.Nights.From)
 	return append(b.Drafts, confirmed...), err
+}
+
+// releaseWithdrawn frees the nights of an expired acceptance that the request replaces. The keeper's duty would come too late.
+func releaseWithdrawn(r *core.Room) (drafts []core.Draft) {
+	for _, b := range r.Bookings {
+		if release, isDue := b.ReleaseDue(); isDue && b.State == core.StateWithdrawn {
+			drafts = append(drafts, core.Draft{Subject: r.ID, Fact: release})
+		}
+	}
+	return drafts
 }
 
 func checkWarnings(v command.View, f *core.StayImported, r *core.Room, b *core.Booking) error {

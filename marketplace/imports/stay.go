@@ -105,7 +105,7 @@ func (c ImportStay) stayDrafts(v command.View) ([]core.Draft, error) {
 	}
 	r, err := v.Room(f.Room)
 	if err == nil {
-		err = bookings.CheckNobodyElse(r, core.ID{}, f.Nights)
+		err = bookings.CheckUnbooked(v, r, f.People, f.Nights)
 	}
 	if command.UnlessMissing(err) != nil {
 		return nil, err

@@ -40,13 +40,14 @@ func CompareAddresses(one, other string) AddressVerdict {
 func IsSameAddress(one, other string) bool { return CompareAddresses(one, other) == SameAddress }
 
 // MayBeSameAddress reports whether a stop at one address covers another in the same postcode district. Nobody can be asked, because
-// the host must not hear of the stop. So it also covers whatever has the same numbers, and the same postcode or street.
+// the host must not hear of the stop. So it also covers whatever has the same numbers, and the same postcode or street,
+// or the same building's name and postcode.
 func MayBeSameAddress(one, other string) bool {
 	if one == "" || other == "" {
 		return false
 	}
 	a, b := parseAddress(one), parseAddress(other)
-	if IsSameAddress(one, other) || samePostcodeAndNumbers(a, b) {
+	if IsSameAddress(one, other) || samePostcodeAndNumbers(a, b) || samePostcodeAndName(a, b) {
 		return true
 	}
 	if comparePostcodes(a, b) == AnotherAddress && !samePlaces(a.words[a.places:], b.words[b.places:]) { // 2 villages' High Streets
@@ -87,6 +88,19 @@ func samePostcodeAndNumbers(a, b parsedAddress) bool {
 	return samePostcode(a, b) && len(numbers(a)) > 0 && slices.Equal(numbers(a), numbers(b)) && !inUnlikeStreets(a, b)
 }
 
+// samePostcodeAndName lets either address leave out anything else, because only the town and postcode are compulsory.
+func samePostcodeAndName(a, b parsedAddress) bool {
+	if a.name == nil || b.name == nil || !samePostcode(a, b) || inOtherFlats(a, b) {
+		return false
+	}
+	x, y := afterCommonStart(a.name, b.name) // without a comma, a name runs on into the street or town
+	return len(x) == 0 || len(y) == 0
+}
+
+func inOtherFlats(a, b parsedAddress) bool {
+	return a.flats != nil && b.flats != nil && !slices.Equal(a.flats, b.flats)
+}
+
 // inUnlikeStreets reports whether 2 numbered houses are in streets whose names no misspelling could confuse. A few postcodes
 // have more than one street.
 func inUnlikeStreets(a, b parsedAddress) bool {
@@ -101,7 +115,7 @@ func inUnlikeStreets(a, b parsedAddress) bool {
 func sameBuilding(a, b parsedAddress) bool {
 	x, y := strings.Join(a.numbers, " "), strings.Join(b.numbers, " ")
 	switch {
-	case a.flats != nil && b.flats != nil && !slices.Equal(a.flats, b.flats):
+	case inOtherFlats(a, b):
 		return false
 	case x == "" || y == "":
 		return a.places > len(a.street) && b.places > len(b.street) && sameWords(a, b)
@@ -118,9 +132,9 @@ func sameWords(a, b parsedAddress) bool {
 	return samePostcode(a, b) || samePlaces(x, y)
 }
 
-var dwellings = strings.Fields("flat apartment studio floor basement annexe annex upstairs downstairs block house cottage lodge")
-
-func namesDwelling(word string) bool { return slices.Contains(dwellings, word) }
+func namesDwelling(word string) bool {
+	return slices.Contains(partsOfBuildings, word) || slices.Contains(kindsOfBuildings, word)
+}
 
 // samePlaces reports whether one list of places only adds to the other.
 func samePlaces(a, b []string) bool { return includesAll(a, b) || includesAll(b, a) }

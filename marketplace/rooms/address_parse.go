@@ -14,6 +14,7 @@ import (
 type parsedAddress struct {
 	flats, numbers  []string // "Flat A, 14 Mill Lane" has the flat "a" and the number "14"
 	words           []string // of the building's name and the street, and then of any places
+	name            []string // the building's, if it comes before any number
 	places          int      // where the words for a village, town or county begin
 	street          []string // the street's last words; nil if there seems to be none
 	outcode, inward string
@@ -31,6 +32,9 @@ var (
 	addressFillers = strings.Fields("the and no number")
 	streetTypes    = strings.Fields("road street lane avenue close drive crescent gardens court place square terrace way grove mews walk")
 	compassPoints  = strings.Fields("north south east west")
+
+	partsOfBuildings = strings.Fields("flat apartment studio floor basement annexe annex upstairs downstairs block")
+	kindsOfBuildings = strings.Fields("house cottage lodge")
 )
 
 func parseAddress(text string) (a parsedAddress) {
@@ -42,6 +46,7 @@ func parseAddress(text string) (a parsedAddress) {
 		a.outcode, a.inward, _ = written.Postcode(written.Fold(found[0]))
 	}
 	lines := strings.FieldsFunc(postcodePattern.ReplaceAllString(text, ""), func(r rune) bool { return r == ',' || r == '\n' })
+	a.name = buildingName(lines)
 	for i, line := range lines {
 		a.readLine(line, written.Fold(strings.Join(lines[i+1:], "")) == "")
 	}
@@ -76,6 +81,39 @@ func (a *parsedAddress) readLine(line string, last bool) {
 		length = len(words)
 	}
 	a.street, a.places = words[max(0, length-2):length], start+length
+}
+
+// buildingName passes over a line that names only part of a building, such as "The Annexe".
+func buildingName(lines []string) []string {
+	for _, line := range lines {
+		name, reachesNumber := leadingName(line)
+		isPart := slices.ContainsFunc(name, func(word string) bool { return slices.Contains(partsOfBuildings, word) })
+		if len(name) > 0 && !isPart {
+			return name
+		}
+		if reachesNumber {
+			break
+		}
+	}
+	return nil
+}
+
+// leadingName returns a line's words up to a number, or to a word that ends a name, such as "cottage".
+func leadingName(line string) (name []string, reachesNumber bool) {
+	for word := range strings.FieldsSeq(written.Fold(line)) {
+		if hasDigit(word) {
+			return name, true
+		}
+		if slices.Contains(addressFillers, word) {
+			continue
+		}
+		word = cmp.Or(abbreviations[word], word)
+		name = append(name, word)
+		if slices.Contains(kindsOfBuildings, word) {
+			break
+		}
+	}
+	return name, false
 }
 
 // streetLength returns how many of a line's words it takes to reach the end of a street's name, or zero.

@@ -20,7 +20,7 @@ func (s *Shell) Act(c command.Command, toast string, done func(command.Receipt))
 }
 
 // Try runs a command in the background and passes any error to failed. It first asks whether a guest moved in, if
-// that matters, and about any warnings that the page has not shown.
+// that matters. Then it asks the command's questions, and about any warnings that the page has not shown.
 // The toast offers Undo if the command has an inverse. Undo runs a new command; saving is never delayed.
 func (s *Shell) Try(c command.Command, toast string, done func(command.Receipt), failed func(error)) {
 	s.withQuestions(c, func(questions []probable.Question) {
@@ -44,8 +44,9 @@ func (s *Shell) tryWithCautions(c command.Command, toast string, done func(comma
 		return
 	}
 	s.o.Work.Start(func(ctx context.Context) {
-		unread := caution.Load(ctx, s.o.Store, c).Warnings().WithNames()
-		s.o.Work.Deliver(func() { s.askFirst(plain, unread, run, failed) })
+		unread := caution.Load(ctx, s.o.Store, c).Warnings()
+		warn := func(rest caution.List) { s.askFirst(plain, rest.WithNames(), run, failed) }
+		s.o.Work.Deliver(func() { s.askQuestions(unread, warn, failed) })
 	})
 }
 

@@ -25,7 +25,7 @@ func (c *checker) confirming(booking core.ID, drafts []core.Draft) error {
 	if err != nil {
 		return err
 	}
-	return c.sendingGuests(r, b, names, drafts)
+	return errors.Join(c.sendingGuests(r, b, names, drafts), c.askIfDifferent(nil, r.ID))
 }
 
 func (c *checker) bookingByPhone(call bookings.BookByPhone, drafts []core.Draft) error {
@@ -33,7 +33,7 @@ func (c *checker) bookingByPhone(call bookings.BookByPhone, drafts []core.Draft)
 	case call.Answer == bookings.PhoneDecline:
 		return nil
 	case call.Request != nil:
-		return c.bookingAtOnce(drafts)
+		return errors.Join(c.bookingAtOnce(drafts), c.askIfDifferent(nil, call.Request.Room))
 	}
 	return errors.Join(c.confirming(call.Booking, drafts), c.accepting(call.Booking))
 }

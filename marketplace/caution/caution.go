@@ -15,6 +15,7 @@ import (
 	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/rooms/giveaway"
+	"settle.example/settle/marketplace/rooms/offering"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/volunteers"
 	"settle.example/settle/marketplace/volunteers/match"
@@ -76,7 +77,9 @@ func ruleFor(cmd command.Command) rule {
 	case bookings.AnswerChange:
 		return func(c *checker, _ []core.Draft) error { return c.answering(cmd) }
 	case rooms.ListRoom:
-		return func(c *checker, drafts []core.Draft) error { return c.listingAgain(cmd, drafts) }
+		return func(c *checker, drafts []core.Draft) error { return c.listingAgain(cmd.For, drafts) }
+	case offering.Offer:
+		return func(c *checker, drafts []core.Draft) error { return c.listingAgain(core.ID{}, drafts) }
 	case NewListing:
 		return ruleFor(cmd.Listing())
 	case giveaway.Remove:
@@ -84,10 +87,10 @@ func ruleFor(cmd command.Command) rule {
 	case volunteers.MakeOffer, volunteers.ChangeOffer, imports.AddVolunteer:
 		return (*checker).offering
 	case imports.AddAwaitedHost:
-		return func(c *checker, _ []core.Draft) error { return c.admitting(nil, cmd.Room) }
+		return func(c *checker, _ []core.Draft) error { return c.addingHost(cmd.Room) }
 	case safety.Approve:
 		if !cmd.Withdraw {
-			return func(c *checker, _ []core.Draft) error { return c.admitting(cmd.People) }
+			return func(c *checker, _ []core.Draft) error { return c.askIfDifferent(cmd.People) }
 		}
 	case amend.ErasePerson:
 		return func(c *checker, drafts []core.Draft) error { return c.erasing(cmd, drafts) }
@@ -110,7 +113,8 @@ func Before(v command.View, cmd command.Command) (_ List, refusal error) {
 	switch cmd := cmd.(type) {
 	case shown:
 		all, refusal := Before(v, cmd.like)
-		return slices.DeleteFunc(all, func(c Caution) bool { return slices.Contains(cmd.sentences, c.Text) }), refusal
+		isDealtWith := func(c Caution) bool { return c.Question == 0 && slices.Contains(cmd.sentences, c.Text) }
+		return slices.DeleteFunc(all, isDealtWith), refusal
 	case command.Batch:
 		var all List
 		for _, each := range cmd.Commands {

@@ -28,7 +28,11 @@ func newChecker(v command.View) *checker {
 func (c *checker) add(level Level, sentences ...string) {
 	for _, text := range sentences {
 		caution := Caution{Level: level, Text: text, Guests: c.guests}
-		if text != "" && !slices.Contains(c.found, caution) {
+		isSame := func(found Caution) bool {
+			found.Question = 0
+			return found == caution
+		}
+		if text != "" && !slices.ContainsFunc(c.found, isSame) {
 			c.found = append(c.found, caution)
 		}
 	}

@@ -22,6 +22,8 @@ type Caution struct {
 	Text   string
 	Guests string // who it is about, for a command that can be one of many
 	Note   bool   // a colleague wrote it, so it is shown as plain text and asks no question
+
+	Question Question // to answer before saving, if it is not zero
 }
 
 // List is cautions in the order in which to show them.

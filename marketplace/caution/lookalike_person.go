@@ -6,9 +6,17 @@ import (
 	"settle.example/settle/marketplace/volunteers/match"
 )
 
-// admitting warns whoever adds or approves someone who may be a stopped person under another name.
-func (c *checker) admitting(people []core.ID, rooms ...core.ID) error {
+// askIfDifferent asks about anyone who may be a stopped person under another name. It comes before approving them, which
+// ends the comparison, and before sending them a guest. It only asks about stops that the user may know of.
+func (c *checker) askIfDifferent(people []core.ID, rooms ...core.ID) error {
 	found, err := safety.CheckLookalikes(c, people, rooms)
+	c.ask(DifferentPerson, found.Alike...)
+	return err
+}
+
+// addingHost only warns, because the new member is still compared with the stops afterwards.
+func (c *checker) addingHost(room core.ID) error {
+	found, err := safety.CheckLookalikes(c, nil, []core.ID{room})
 	c.add(CheckFirst, found.Alike...)
 	return err
 }

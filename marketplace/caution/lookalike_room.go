@@ -38,21 +38,21 @@ func (c *checker) lookalikes(r *core.Room, title string) (all []*core.Room, _ er
 	return all, err
 }
 
-func (c *checker) listingAgain(cmd rooms.ListRoom, drafts []core.Draft) error {
+// listingAgain asks before a host gets a second listing with the same title. A zero host is the user.
+func (c *checker) listingAgain(host core.ID, drafts []core.Draft) error {
 	listed, d := drafted[*core.RoomListed](drafts)
 	if listed == nil {
 		return nil
 	}
 	title := d.Private.Text[core.FieldTitle]
-	others, err := c.lookalikes(&core.Room{Facts: listed.Facts, Owner: cmd.For}, title)
+	others, err := c.lookalikes(&core.Room{Facts: listed.Facts, Owner: host}, title)
 	if slices.ContainsFunc(others, func(r *core.Room) bool { return r.State != core.RoomRetired }) {
-		c.add(Read, "There is already a listing for “"+title+"” with the same host. "+
-			"A bed that is listed twice can be booked twice. If this is another room, give it a different title. "+howToJoin)
+		c.ask(AnotherRoom, "There is already a listing for “"+title+"” with the same host. A bed that is listed twice can be booked twice.")
 	}
 	return err
 }
 
-// bookedInLookalike only warns, because the host may have 2 rooms.
+// bookedInLookalike covers a bed that was listed on 2 computers, where nobody could be asked. The host may have 2 rooms.
 func (c *checker) bookedInLookalike(r *core.Room, b *core.Booking) error {
 	words, err := r.Words(c.Text)
 	if err != nil {
@@ -62,7 +62,7 @@ func (c *checker) bookedInLookalike(r *core.Room, b *core.Booking) error {
 	for _, other := range others {
 		// Listings from merged records have their own warning.
 		if !r.MayShareBedWith(other) && slices.ContainsFunc(other.BookedFrom(c.now()), b.Dates.Overlaps) {
-			c.add(Acknowledge, "This host has another listing with the same title, and it is booked on some of these nights. "+
+			c.add(CheckFirst, "This host has another listing with the same title, and it is booked on some of these nights. "+
 				"Ask the host whether they have 2 beds. "+howToJoin)
 		}
 	}

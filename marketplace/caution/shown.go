@@ -13,7 +13,7 @@ type shown struct {
 }
 
 // Shown marks a command with what a page displayed, so that nobody is asked twice. A caution that has arisen or changed
-// since then is still asked about.
+// since then is still asked about, and so is a [Question].
 func Shown(cmd command.Command, sentences ...string) command.Command {
 	return shown{cmd, cmd, sentences}
 }

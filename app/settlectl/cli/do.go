@@ -21,13 +21,17 @@ func (e *Env) DoUnasked(s *sqlite.Store, c command.Command) (command.Receipt, er
 	return receipt, nil
 }
 
-// Do prints a command's cautions, runs it and reports the plans that it broke.
+// Do asks a command's questions, prints its other cautions, runs it and reports the plans that it broke.
 func (e *Env) Do(s *sqlite.Store, c command.Command) (command.Receipt, error) {
 	return e.DoWith(s, c, caution.Load(e.Ctx, s, c))
 }
 
 // DoWith is [Env.Do] for a command whose cautions have just been read.
 func (e *Env) DoWith(s *sqlite.Store, c command.Command, cautions caution.List) (command.Receipt, error) {
+	cautions, err := e.askQuestions(cautions)
+	if err != nil {
+		return command.Receipt{}, err
+	}
 	if computer.NeedsWarning(c) {
 		standing, _ := s.Delivery(e.Ctx) // advice must not get in the way of the command
 		e.WarnOnce(standing.Warning())

@@ -9,6 +9,7 @@ import (
 	"github.com/alecthomas/kong"
 
 	"settle.example/settle/app/setup"
+	"settle.example/settle/marketplace/caution"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -26,6 +27,8 @@ type Env struct {
 	Warned   []string // see [Env.WarnOnce]
 
 	warnedOfShared bool // see [Env.CheckPrivate]
+
+	answered caution.Question // by one of the command's options
 
 	meter *Meter // the latest one, which a message replaces
 }

@@ -21,10 +21,12 @@ type ApproveCmd struct {
 	On       core.Date `year:"past" xor:"on" placeholder:"DATE" help:"The date the checks were made. Default: today."`
 	Room     string    `placeholder:"ROOM" help:"A room in the home that was seen. You need this if the host has more than one home. With --withdraw, the default is every home."`
 	Withdraw bool      `xor:"on" help:"Withdraw these checks, if they were recorded by mistake."`
+	cli.DifferentPersonFlag
 }
 
 // Run records them and prints where each person now stands.
 func (c *ApproveCmd) Run(e *cli.Env) error {
+	c.PassAnswer(e)
 	checks, err := safety.ParseChecks(c.Checks...)
 	if err != nil {
 		return err

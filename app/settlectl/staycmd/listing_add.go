@@ -76,6 +76,7 @@ type listingAddCmd struct {
 	declareFlags
 	safetyFlags
 	cli.ForFlag
+	cli.AnotherRoomFlag
 }
 
 // listingPrivacy is in the help of the commands that publish. Adding a home prints it, because that comes first.
@@ -86,6 +87,7 @@ func (*listingAddCmd) Help() string { return listingPrivacy }
 
 // Run lists it.
 func (c *listingAddCmd) Run(e *cli.Env) error {
+	c.PassAnswer(e)
 	c.Email = command.BareEmail(c.Email)
 	if _, err := command.CheckEmail(c.Email); err != nil {
 		return err

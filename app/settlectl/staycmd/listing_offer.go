@@ -26,6 +26,7 @@ type listingOfferCmd struct {
 	Phone    *string    `help:"Your phone number. Your guest gets it with the address. Default: the one in your contact details."`
 	Email    *string    `help:"Your email address. Default: the one in your contact details."`
 	cli.HouseholdFlags
+	cli.AnotherRoomFlag
 }
 
 // Help says who can see a listing.
@@ -33,6 +34,7 @@ func (*listingOfferCmd) Help() string { return listingPrivacy }
 
 // Run sends it, and shows what is left to do.
 func (c *listingOfferCmd) Run(e *cli.Env) error {
+	c.PassAnswer(e)
 	included, err := rooms.ParseIncluded(c.Includes)
 	if err != nil {
 		return err

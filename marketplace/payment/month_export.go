@@ -37,20 +37,31 @@ func (m *Month) copyNote() string {
 	return "This is a copy of the list from " + m.List.Before.Long() + ", with the payments recorded so far. Only pay each amount once."
 }
 
-// replacementNote is needed while finance has an earlier list that asks for some of the same money.
-func (m *Month) replacementNote() string {
-	var earlier *exported
+// UnpaidList returns the date of an earlier list that asks for some of the same money, and is not marked as paid. It is
+// zero if there is none. Finance may have paid that list, so the month is only exported if the user chooses to replace it.
+func (m *Month) UnpaidList() (on core.Date) {
 	for _, r := range m.List.history() {
 		isRepeated := r.sent != nil && (!m.isCopy || !r.sent.counts)
-		if isRepeated && r.paid == nil && r.marked == nil && r.own == nil {
-			earlier = r.sent
+		isUnmarked := r.paid == nil && r.marked == nil && r.own == nil
+		if isRepeated && isUnmarked {
+			on = r.sent.on
 		}
 	}
-	if earlier == nil {
+	return on
+}
+
+// AskedTwice says why a month with an [Month.UnpaidList] cannot simply be exported.
+func (m *Month) AskedTwice() string {
+	return "A list for " + m.Name() + " was exported on " + m.UnpaidList().Long() + ", and is not marked as paid. " +
+		"A second list would ask for the same rent again."
+}
+
+func (m *Month) replacementNote() string {
+	earlier := m.UnpaidList()
+	if earlier.IsZero() {
 		return ""
 	}
-	return "This list replaces the one from " + earlier.on.Long() + ", which is not marked as paid. Only pay this list. " +
-		"If the earlier list has been paid, do not pay this one. Ask the recruitment lead to record the payment and send a new copy."
+	return "This list replaces the one from " + earlier.Long() + ", which is not marked as paid. Only pay this list."
 }
 
 func recoveryNote(host string, debt core.Pence) string {

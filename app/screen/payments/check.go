@@ -90,7 +90,8 @@ func (c *stayCheck) exportIfAnswered(format string) bool {
 	bookings, _ := c.ticked()
 	then, record := c.month.PayingAsBooked(chosen).AsPlanned(bookings)
 	c.recheck = nil
-	c.save(then, record, fileName(c.month), format, false)
+	// A colleague's list may have arrived while the dialog was open.
+	c.askAboutFirstList(then, func() { c.save(then, record, fileName(c.month), format, false) })
 	return true
 }
 

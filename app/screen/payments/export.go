@@ -30,12 +30,15 @@ var formats = []xwidget.Option{
 // checkAndExport asks about any stays that the month leaves out or that are in doubt, in the same dialog as the export.
 func (s *screen) checkAndExport() {
 	s.recheck = nil
+	s.replacing = 0
 	s.readQuestions(func(q questions) {
-		if len(q.absent)+len(q.unrecorded) == 0 {
-			s.export(q.month, false, q.undecided)
-			return
-		}
-		s.askAboutStays(q)
+		s.askAboutFirstList(q.month, func() {
+			if len(q.absent)+len(q.unrecorded) == 0 {
+				s.export(q.month, false, q.undecided)
+				return
+			}
+			s.askAboutStays(q)
+		})
 	})
 }
 
@@ -81,10 +84,6 @@ func (s *screen) exportWarnings(m *payment.Month, isCopy bool, undecided string)
 	warn(undecided)
 	if m.MayBePaidOutside() {
 		warn("Some of these nights are from before their stay was entered. " + paidOutsideAdvice)
-	}
-	if m.Progress().Waiting() > 0 {
-		warn("If your finance team has paid the list from " + m.List.Before.Long() +
-			", mark it as paid first. Otherwise this list will ask for that rent again.")
 	}
 	return banners
 }

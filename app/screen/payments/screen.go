@@ -53,6 +53,8 @@ type screen struct {
 	drafting ui.Latest // the hosts' rent emails
 	recheck  func()    // brings that dialog up to date; nil if it has not been opened
 
+	replacing core.Date // of the list that the user has chosen to replace in this export
+
 	rows   []row
 	months []payment.MonthProgress
 
@@ -183,6 +185,6 @@ func (s *screen) Help() []ui.HelpSection {
 		{Heading: "Adjustments", Body: "If a month’s figures change after you export them, your trust’s leads get a task on " +
 			"the Home page. " +
 			"The next export shows the difference in separate rows, so send every export to your finance team. " +
-			"If you export a month again, the new list replaces the earlier one."},
+			"Before you export a month again, mark its first list as paid or select “Replace the first list”."},
 	}
 }

@@ -31,6 +31,8 @@ type OwedCmd struct {
 
 	PayAsBooked bool `help:"With --out, pay for rooms that Settle knows were empty. Otherwise, nothing is exported until you have corrected those stays."`
 
+	Replace bool `help:"With --out, replace the month’s first list if it is not marked as paid. Only use this if finance has not paid that list. It never replaces a paid list."`
+
 	Drafts string `placeholder:"FOLDER" type:"path" help:"With or after --out, save an email to each host in this new folder. It gives their nights and rent, and asks them to tell you if these are wrong."`
 
 	Copy        bool      `help:"With --out, save a copy of the list that was exported. This does not change any list."`
@@ -150,6 +152,8 @@ func (c *OwedCmd) checkFlags() error {
 		return errors.New("--as-planned needs --out FILE, and cannot be used with --copy")
 	case c.PayAsBooked && (c.Out == "" || c.Copy):
 		return errors.New("--pay-as-booked needs --out FILE, and cannot be used with --copy")
+	case c.Replace && (c.Out == "" || c.Copy):
+		return errors.New("--replace needs --out FILE, and cannot be used with --copy")
 	case c.Drafts != "" && c.Out != "" && filepath.Dir(c.Out) == c.Drafts:
 		return errors.New("--drafts needs a folder of its own, so choose another folder for --out")
 	case c.Drafts != "" && (c.Copy || c.Months || c.Unpaid || c.PaidOutside || !c.Paid.IsZero()):
@@ -192,6 +196,9 @@ func (c *OwedCmd) export(e *cli.Env, s *sqlite.Store, me command.Me, m *payment.
 	if err := m.List.Refusal(); err != nil {
 		return err
 	}
+	if err := c.askAboutFirstList(e, m); err != nil {
+		return err
+	}
 	if err := e.CheckPrivate(c.Out); err != nil {
 		return err
 	}
@@ -200,6 +207,18 @@ func (c *OwedCmd) export(e *cli.Env, s *sqlite.Store, me command.Me, m *payment.
 		_, err := s.Do(ctx, record)
 		return err
 	})
+}
+
+// askAboutFirstList refuses a list that would ask finance for the same rent again, unless it is to replace the first.
+func (c *OwedCmd) askAboutFirstList(e *cli.Env, m *payment.Month) error {
+	if c.Copy || c.Replace || m.UnpaidList().IsZero() {
+		return nil
+	}
+	e.Warn(m.AskedTwice())
+	markPaid := cli.ShellLine("owed --org", m.Org, "--month", m.Days.From.Time().Format("2006-01"), "--paid DATE")
+	return e.AskOrRefuse("Only continue if finance has not paid the first list. Do you want to replace it?",
+		"Nothing has been exported. If finance has not paid the first list, add --replace and tell them not to pay it. "+
+			"If you only need a copy, add --copy. If they have paid it, mark it as paid and then export again: "+markPaid)
 }
 
 type adjustmentOut struct {

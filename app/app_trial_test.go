@@ -13,12 +13,14 @@ import (
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
+	"settle.example/settle/marketplace/amend"
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/nights"
 	"settle.example/settle/marketplace/rooms"
+	"settle.example/settle/marketplace/rooms/offering"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/today"
 )
@@ -47,6 +49,15 @@ func (p *placing) nextRoom() core.ID {
 	return next
 }
 
+// enterTodayIfAsked fills in the top dialog's empty dates, because a leaving date is never assumed.
+func (p *placing) enterTodayIfAsked() {
+	for _, field := range uitest.All[*xwidget.DateField](p.window.Canvas().Overlays().Top()) {
+		if day, _ := field.Value(); day.IsZero() {
+			field.SetValue(core.DateOf(p.o.Now).Time())
+		}
+	}
+}
+
 // answerMovedIn selects an answer, unless it is empty, and continues past any cautions.
 func (p *placing) answerMovedIn(answer string) {
 	overlays := p.window.Canvas().Overlays()
@@ -60,6 +71,7 @@ func (p *placing) answerMovedIn(answer string) {
 		choice.SetValue(answer)
 		choice.OnChanged(xwidget.Option{})
 	}
+	p.enterTodayIfAsked()
 	p.press("Continue")
 	p.until("the answer is saved", idle)
 	if top := overlays.Top(); top != nil && uitest.Button(top, "Continue anyway") != nil {
@@ -199,5 +211,42 @@ func TestAnotherFlatIsAskedAboutOnSaving(t *testing.T) {
 			expect.NoError(t, err)
 			expect.Equal(t, [2]string{room.Address, room.DoorNotes}, want)
 		})
+	}
+}
+
+func TestAQuestionIsAnsweredBeforeSaving(t *testing.T) {
+	program := buildSettlectl(t)
+	host := func(p *placing, room core.ID) core.ID {
+		d, err := p.store.RoomDetail(p.t.Context(), room)
+		expect.NoError(p.t, err)
+		return d.HostPerson()
+	}
+	for yes, arrange := range map[string]func(*placing) command.Command{
+		"They are different people": func(p *placing) command.Command {
+			for _, room := range []core.ID{p.first, p.second} {
+				p.do(amend.SetContact{Person: host(p, room), Phone: new("07700 900101")})
+			}
+			p.do(safety.StopPlacements{Subject: host(p, p.first)})
+			return safety.Approve{People: []core.ID{host(p, p.second)}, Checks: safety.CheckIdentity}
+		},
+		"Add another room": func(p *placing) command.Command {
+			offer := offering.Offer{Street: "8 Mill Lane", Postcode: "GU2 7XX", Week: 90_00, Email: new("lea@example.org")}
+			p.do(offer)
+			return offer
+		},
+	} {
+		for _, button := range []string{"Go back", yes} {
+			t.Run(yes+"/"+button, func(t *testing.T) {
+				p := newPlacing(t, program)
+				action, ended, saved := arrange(p), false, false
+				p.open(ui.To(ui.PageHome), fyne.NewSize(1280, 800))
+				p.shell.Try(action, "", func(command.Receipt) { ended, saved = true, true }, func(error) { ended = true })
+				p.until("the question is shown", func() bool { return !p.work.Busy() })
+				expect.Equal(t, ended, false)
+				p.press(button)
+				p.until("the form hears the result", func() bool { return ended })
+				expect.Equal(t, saved, button == yes)
+			})
+		}
 	}
 }

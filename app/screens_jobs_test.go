@@ -295,6 +295,7 @@ func (p *placing) answerMove(answer string) {
 		choices[0].SetValue(answer)
 		choices[0].OnChanged(xwidget.Option{})
 	}
+	p.enterTodayIfAsked()
 	p.press("Save")
 	p.idle()
 }
@@ -398,8 +399,15 @@ func TestALateMoveShowsTheNightsThatItWillSave(t *testing.T) {
 	p.open(ui.ToID(ui.PageBooking, next), fyne.NewSize(1280, 800))
 	p.press("Move guest")
 	p.idle()
-	uitest.Wants(t, p.window.Canvas().Overlays().Top(), (restOfStay.From+2).Short()+" to "+restOfStay.To.Short())
 	answer := uitest.All[*xwidget.RadioGroup](p.window.Canvas().Overlays().Top())[0]
+	answer.SetValue("moved")
+	answer.OnChanged(xwidget.Option{})
+	p.press("Save")
+	p.idle()
+	expect.Equal(t, p.states(next), []core.BookingState{core.StateArrived, core.StateConfirmed}, "the date is not assumed")
+	p.enterTodayIfAsked()
+	answer.OnChanged(xwidget.Option{})
+	uitest.Wants(t, p.window.Canvas().Overlays().Top(), (restOfStay.From+2).Short()+" to "+restOfStay.To.Short())
 	answer.SetValue("not yet")
 	answer.OnChanged(xwidget.Option{})
 	uitest.Wants(t, p.window.Canvas().Overlays().Top(), restOfStay.From.Short()+" to "+restOfStay.To.Short())

@@ -181,7 +181,7 @@ func newMovedInRow(desk Desk, q probable.Question) *movedInRow {
 	r.choice = xwidget.NewRadioGroup(options, func(xwidget.Option) { r.update() })
 	r.field = xwidget.NewField(q.Words(), q.Stake(), r.choice)
 	r.came = newPastDay(desk, "First night", "", q.Nights.From)
-	r.left = newPastDay(desk, "When did they leave?", "Only continue once they have left, because the host will see this.", q.Nights.To)
+	r.left = newPastDay(desk, "When did they leave?", "Only continue once they have left, because the host will see this.", 0)
 	r.box = xwidget.VBox(look.Space16, r.field, r.came.field, r.left.field, r.outcome)
 	r.update()
 	return r
@@ -240,7 +240,9 @@ type pastDay struct {
 func newPastDay(desk Desk, label, hint string, suggested core.Date) pastDay {
 	input := xwidget.NewDateField(nil)
 	input.Now, input.Max = desk.Now, core.DateOf(desk.Now()).Time()
-	input.SetValue(suggested.Time())
+	if !suggested.IsZero() {
+		input.SetValue(suggested.Time())
+	}
 	return pastDay{input, xwidget.NewField(label, hint, input)}
 }
 

@@ -60,7 +60,7 @@ func follow(desk Desk, w command.Way) {
 		desk.Act(c, "You now own this incident.", func(command.Receipt) { desk.Go(ToID(PageIncident, c.Incident)) })
 		return
 	}
-	if c, ok := w.Do.(bookings.MarkLeft); ok && w.Open {
+	if c, ok := w.Do.(bookings.MarkLeft); ok && (w.Open || c.On.IsZero()) {
 		departureForm(desk, c).Show(desk)
 		return
 	}

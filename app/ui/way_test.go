@@ -54,8 +54,8 @@ func TestAMoveIsRecordedOnItsBooking(t *testing.T) {
 	expect.Equal(t, d.Routes, []ui.Route{ui.ToID(ui.PageBooking, move.Booking).Set("do", "rehouse")})
 }
 
-func TestAnOpenDepartureAsksForTheDateAndGivesNoReason(t *testing.T) {
-	d := pressWay(t, command.Way{Label: "Record departure", Do: bookings.MarkLeft{Booking: core.ID{7}}, Open: true})
+func TestAnUndatedDepartureAsksForTheDateAndGivesNoReason(t *testing.T) {
+	d := pressWay(t, command.Way{Label: "Record departure", Do: bookings.MarkLeft{Booking: core.ID{7}}})
 	expect.Len(t, d.Done, 0)
 	uitest.All[*xwidget.DateField](d.Dialogs[0].Content)[0].SetText("20/11/2026")
 	d.Dialogs[0].Verbs[1].Do()

@@ -199,7 +199,7 @@ func (c ConfirmBooking) Decide(v command.View) ([]core.Draft, error) {
 		}
 		if elsewhere != nil && elsewhere.State == core.StateConfirmed && IsSharedBy(elsewhere, person) {
 			return nil, command.AttachWay(v, core.Errorf(core.Refused, "This guest is still on a shared booking from %s. Record their move on that booking first.",
-				elsewhere.WholeStay()), command.Way{Label: "Record move", Do: MoveBooking{Booking: elsewhere.ID, To: b.ID}})
+				elsewhere.WholeStay()), command.Way{Label: "Record move", Do: MoveBooking{Booking: elsewhere.ID, To: b.ID, On: b.Dates.From}})
 		}
 		if elsewhere != nil && elsewhere.State == core.StateConfirmed {
 			if old, _ := replaced(v, b); old != nil && old.ID == elsewhere.ID {

@@ -116,7 +116,7 @@ func WaysToMove(v command.View, b *core.Booking, to *core.Booking) []command.Way
 	confirm := command.Way{Label: "Confirm new booking", Do: ConfirmBooking{Booking: to.ID}}
 	switch {
 	case isDueToMove(b, to, today):
-		return []command.Way{{Label: "Record move", Do: MoveBooking{Booking: b.ID, To: to.ID}}}
+		return []command.Way{{Label: "Record move", Do: MoveBooking{Booking: b.ID, To: to.ID, On: KnownMovingDate(b, to, today)}}}
 	case len(b.Guests()) > len(to.Guests()): // the others are staying
 		return []command.Way{confirm}
 	case lands.Date() >= to.Dates.From:

@@ -38,7 +38,7 @@ func TestAPlannedMoveIsNeverCalledAMistake(t *testing.T) {
 	lacks := storetest.Must(p.Lead.Gaps(t.Context(), arrivals.GapFilter{})).Rows[0].Lacks
 	expect.Equal(t, slices.ContainsFunc(lacks, func(l arrivals.Lack) bool { return l.Label == "move planned" }), true, lacks)
 	p.SetDay(9)
-	p.Equal(p.WantTask(p.Lead, "is moving from")[0].Do, bookings.MoveBooking{Booking: p.Booking, To: next})
+	p.Equal(p.WantTask(p.Lead, "is moving from")[0].Do, bookings.MoveBooking{Booking: p.Booking, To: next, On: rest.From})
 }
 
 // readPack returns the guest's pack, and whether the lead is warned that it shows 2 rooms at once.

@@ -107,10 +107,18 @@ func TestCancellingSaysWhoAndWhy(t *testing.T) {
 	uitest.Wants(t, s.open(s.Founder).Page(), "The host cancelled the booking (the host is unwell).")
 }
 
-func TestLeavingEarlyNeedsAReason(t *testing.T) {
+func enterDay(d *uitest.Desk, day core.Date) {
+	uitest.All[*xwidget.DateField](d.LastDialog().Content)[0].SetValue(day.Time())
+}
+
+func TestLeavingEarlyNeedsADateAndAReason(t *testing.T) {
 	s := byPhone(t).staying()
 	d := s.open(s.Founder)
 	uitest.Press(t, d, "Record departure")
+	uitest.Answer(t, d, "Record departure")
+	uitest.Wants(t, dialog(t, d, "Record that "+guest+" left"), xwidget.ErrNoDay.Error())
+	expect.Len(t, d.Done, 0)
+	enterDay(d, s.Today())
 	uitest.Answer(t, d, "Record departure")
 	uitest.Wants(t, dialog(t, d, "Record that "+guest+" left"), "Select the reason that fits best.")
 	uitest.Choose(t, d, core.ReasonFoundOwnHome.Label())

@@ -116,7 +116,8 @@ func (f *moveForm) show() {
 	answers := []xwidget.Option{{Value: hasMoved, Label: yes}, {Value: notYet, Label: "Not yet"}}
 	f.answer = xwidget.NewRadioGroup(answers, func(xwidget.Option) { f.update() })
 	f.question = xwidget.NewField(question, f.whoSees(), f.answer)
-	f.day, f.on = s.dayField("When did they move?", "", f.old.ArrivedOn, s.today(), s.today())
+	known := min(bookings.KnownMovingDate(&f.old.Fold, &s.b.Fold, s.today()), s.today())
+	f.day, f.on = s.dayField("When did they move?", "", f.old.ArrivedOn, s.today(), known)
 	f.day.OnDate = func(time.Time) { f.update() }
 	f.terms = xwidget.VBox(0)
 	f.body = xwidget.VBox(look.Space16, xwidget.NewText(xwidget.Muted, "From "+from+" to "+to))

@@ -23,6 +23,7 @@ func openChange(s *smallscheme.Scheme, at *storetest.Computer, id core.ID) *uite
 func leaveEarly(t *testing.T, d *uitest.Desk) {
 	t.Helper()
 	uitest.Choose(t, d, "The guest has left")
+	enterDay(d, core.DateOf(d.Now()))
 	uitest.Choose(t, d, core.ReasonPlansChanged.Label())
 	uitest.Answer(t, d, "Record departure")
 }
@@ -82,6 +83,7 @@ func TestAHotelCanBeRecordedForAGuestWhoIsStaying(t *testing.T) {
 	expect.Equal(t, s.Arrival(guest).Arranged[0].Days, core.Range{From: s.Today(), To: s.Today() + 21})
 	expect.Equal(t, s.Booking(id).State, core.StateArrived)
 	uitest.Answer(t, d, "They have left")
+	enterDay(d, s.Today())
 	uitest.Choose(t, d, core.ReasonPlansChanged.Label())
 	uitest.Answer(t, d, "Record departure")
 	expect.Equal(t, s.Booking(id).State, core.StateEndedEarly)

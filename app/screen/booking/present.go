@@ -1,6 +1,7 @@
 package booking
 
 import (
+	"cmp"
 	"fmt"
 	"time"
 
@@ -23,7 +24,9 @@ func (s *screen) dayField(label, hint string, least, most, suggested core.Date) 
 		d.Min = least.Time()
 	}
 	d.Max = most.Time()
-	d.SetValue(suggested.Time())
+	if !suggested.IsZero() {
+		d.SetValue(suggested.Time())
+	}
 	return d, xwidget.NewField(label, hint, d).WithKey("on")
 }
 
@@ -65,15 +68,18 @@ func (s *screen) arrived() {
 // left asks for the day of leaving, and for a reason if it is early.
 func (s *screen) left() {
 	due := s.b.Dates.To
-	suggested := min(s.today(), due)
+	var suggested core.Date // an early departure may have been on any day
+	if due <= s.today() {
+		suggested = due
+	}
 	choose, why := reasonField("Why did they leave early?", whoSeesReason, leaveReasons)
 	s.explainSafety(choose, why, func() core.Side { return core.SideHost })
 	d, on := s.dayField("When did they leave?", "Enter the date they left. The night before this date counts as their last night.", s.b.ArrivedOn, s.today(), suggested)
-	early := func(t time.Time) bool { day := ui.DateOf(t); return !day.IsZero() && day < s.b.Dates.To }
-	why.Hidden = !early(suggested.Time())
+	mayBeEarly := func(day core.Date) bool { return cmp.Or(day, s.today()) < due }
+	why.Hidden = !mayBeEarly(suggested)
 	content := xwidget.VBox(look.Space16, on, why)
 	d.OnDate = func(t time.Time) {
-		why.Hidden = !early(t)
+		why.Hidden = !mayBeEarly(ui.DateOf(t))
 		content.Refresh()
 	}
 	content.Add(paragraph(s.withDeposit("This ends the booking, and any nights that are left become available again. " +

@@ -63,7 +63,7 @@ func (s *screen) chooseGuest(label string, onBooking bool) (*xwidget.Field, func
 
 func (s *screen) removeGuest() {
 	who, chosen := s.chooseGuest("Which guest do you want to remove?", true)
-	d, on := s.dayField("When did they leave?", "", s.b.ArrivedOn, s.today(), s.today())
+	d, on := s.dayField("When did they leave?", "", s.b.ArrivedOn, s.today(), bookings.KnownLeavingDate(&s.b.Fold, s.today()))
 	arrived := !s.b.ArrivedOn.IsZero()
 	content := xwidget.VBox(look.Space16, paragraph("The booking will continue for the other guests, with the same dates and rent. "+
 		"Their part of the rent will go up. To change the rent, select “Change” afterwards."), who)

@@ -19,6 +19,9 @@ func TestOneGuestCanBeRemovedAndPutBack(t *testing.T) {
 	uitest.Answer(t, d, "Remove guest")
 	uitest.Wants(t, dialog(t, d, "Remove one guest"), "Select a guest.")
 	uitest.Choose(t, d, "Bea Example")
+	uitest.Answer(t, d, "Remove guest")
+	expect.Len(t, d.Done, 0, "the date is not assumed")
+	enterDay(d, s.Today())
 	submit(t, d, "Remove guest")
 	left := s.detail().Fold.GuestsLeft
 	expect.Len(t, left, 1)

@@ -39,7 +39,7 @@ type WayOut struct {
 func WaysOut(ways []command.Way) []WayOut {
 	var out []WayOut
 	for _, w := range ways {
-		out = append(out, WayOut{w.Label, WayLine(w)})
+		out = append(out, WayOut{w.Label, CommandLine(w.Do)})
 	}
 	return out
 }
@@ -47,19 +47,10 @@ func WaysOut(ways []command.Way) []WayOut {
 // ShowWays prints the command lines that resolve a task.
 func ShowWays(p *Paper, ways []command.Way) {
 	for _, w := range ways {
-		if l := WayLine(w); l != "" {
+		if l := CommandLine(w.Do); l != "" {
 			p.Printf("    %s: %s\n", w.Label, l)
 		}
 	}
-}
-
-// WayLine asks for a leaving date that nobody has given, because the command would assume today.
-func WayLine(w command.Way) string {
-	left, isDeparture := w.Do.(bookings.MarkLeft)
-	if undated, _ := (diary.Stay{Booking: left.Booking}).LeftWay(); isDeparture && w == undated {
-		return CommandLine(left) + " --on DATE"
-	}
-	return CommandLine(w.Do)
 }
 
 // CommandLine returns the settlectl line for a command, or "" if there is none. Missing arguments are in capitals, as in the
@@ -106,7 +97,7 @@ func CommandLine(c command.Command) string {
 	case bookings.MarkArrived:
 		return ShellLine("book arrived", ShortID(c.Booking), dateFlag("on", c.On))
 	case bookings.MarkLeft:
-		return ShellLine("book left", ShortID(c.Booking), dateFlag("on", c.On))
+		return ShellLine("book left", ShortID(c.Booking), neededDate(c.On))
 	case probable.Stayed:
 		return ShellLine("book stayed", ShortID(c.Booking), dateFlag("arrive", c.Nights.From), dateFlag("leave", c.Nights.To))
 	case probable.Never:
@@ -140,7 +131,7 @@ func CommandLine(c command.Command) string {
 		}
 		return ShellLine("arranged", ShortID(c.Arrival), ArrangedWords[c.Gap], "--undo")
 	case bookings.MoveBooking:
-		return ShellLine("book move", ShortID(c.Booking), "--to", orWord(c.To, "BOOKING"), dateFlag("on", c.On))
+		return ShellLine("book move", ShortID(c.Booking), "--to", orWord(c.To, "BOOKING"), neededDate(c.On))
 	case volunteers.AskVolunteer:
 		if !c.Instead.IsZero() && !c.At.IsZero() {
 			return ShellLine("pair ask --arrival", ShortID(c.Arrival), "--instead "+ShortID(c.Instead), "--at", InstantText(c.At))
@@ -360,6 +351,9 @@ func dateFlag(name string, d core.Date) string {
 	}
 	return fmt.Sprintf("--%s %s", name, d)
 }
+
+// neededDate leaves a blank for a day that nobody has given, because the command would refuse to guess it.
+func neededDate(on core.Date) string { return cmp.Or(dateFlag("on", on), "--on DATE") }
 
 func sideWord(s core.Side) string {
 	switch s {

@@ -119,10 +119,12 @@ type bookAcceptCmd struct {
 	ByPhone bool `help:"Record that the host accepted by phone."`
 	Confirm bool `help:"Confirm the booking too. A move, or a booking that cannot be confirmed yet, stops at accepted."`
 	Told    bool `help:"With --confirm, show what to tell the host and record that you have told them."`
+	cli.DifferentPersonFlag
 }
 
 // Run accepts it.
 func (c *bookAcceptCmd) Run(e *cli.Env) error {
+	c.PassAnswer(e)
 	if c.Confirm {
 		return e.WithStore(func(s *sqlite.Store, _ command.Me) error { return c.book(e, s) })
 	}
@@ -152,10 +154,14 @@ func (c *bookDeclineCmd) Run(e *cli.Env) error {
 }
 
 // bookConfirmCmd confirms an accepted booking.
-type bookConfirmCmd struct{ bookingArg }
+type bookConfirmCmd struct {
+	bookingArg
+	cli.DifferentPersonFlag
+}
 
 // Run confirms it.
 func (c *bookConfirmCmd) Run(e *cli.Env) error {
+	c.PassAnswer(e)
 	return e.WithID(e.Booking, c.Booking, func(s *sqlite.Store, id core.ID) error {
 		before, err := s.BookingDetail(e.Ctx, id)
 		if err != nil {
@@ -267,30 +273,6 @@ func expectedNight(e *cli.Env, s *sqlite.Store, id core.ID) (core.Date, error) {
 	return 0, core.Errorf(core.Refused, "%s", refusal).On("on")
 }
 
-// bookLeftCmd records that the guest left.
-type bookLeftCmd struct {
-	bookingArg
-	On     core.Date    `year:"nearest" placeholder:"DATE" help:"The date they left. Default: today, or the booked leaving date if that has passed. With --reason, any date that is already recorded is kept."`
-	Reason *core.Reason `placeholder:"REASON" help:"${reasons} If you correct the date, the earlier reason is kept."`
-	Undo   bool         `help:"Undo a departure or move that was recorded by mistake. The booking continues if its nights are still available."`
-}
-
-// Run marks it.
-func (c *bookLeftCmd) Run(e *cli.Env) error {
-	if c.Undo && (!c.On.IsZero() || c.Reason != nil) {
-		return cli.UsageError{Err: errors.New("--undo cannot be used with --on or --reason")}
-	}
-	return c.simply(e, func(id core.ID) command.Command {
-		switch {
-		case c.Undo:
-			return bookings.UndoDeparture{Booking: id}
-		case c.Reason == nil:
-			return bookings.MarkLeft{Booking: id, On: c.On}
-		}
-		return bookings.MarkLeft{Booking: id, On: c.On, Reason: *c.Reason, DropReason: *c.Reason == core.ReasonOther}
-	})
-}
-
 // bookNoShowCmd records that the guest did not come.
 type bookNoShowCmd struct {
 	bookingArg
@@ -303,21 +285,6 @@ func (c *bookNoShowCmd) Run(e *cli.Env) error {
 		return c.simply(e, func(id core.ID) command.Command { return bookings.UndoDeparture{Booking: id} })
 	}
 	return c.simply(e, func(id core.ID) command.Command { return bookings.MarkNoShow{Booking: id} })
-}
-
-// bookMoveCmd records that the guest goes on to another booking.
-type bookMoveCmd struct {
-	bookingArg
-	To string `required:"" placeholder:"BOOKING" help:"The ID of the guest's next booking."`
-	cli.OnFlag
-}
-
-// Run marks it.
-func (c *bookMoveCmd) Run(e *cli.Env) error {
-	return c.act(e, func(s *sqlite.Store, id core.ID) (command.Command, error) {
-		to, err := e.Booking(s, c.To)
-		return bookings.MoveBooking{Booking: id, To: to, On: c.On}, err
-	})
 }
 
 // bookChangeCmd proposes or answers a change.

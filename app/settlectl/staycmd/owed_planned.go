@@ -96,7 +96,7 @@ func sayWays(e *cli.Env, stay asplanned.Absent) []cli.WayOut {
 		ways[0].Do = bookings.MarkLeft{Booking: left.Booking}
 	}
 	for _, way := range ways {
-		e.Say("    %s: %s", way.Label, cli.WayLine(way))
+		e.Say("    %s: %s", way.Label, cli.CommandLine(way.Do))
 	}
 	return cli.WaysOut(ways)
 }

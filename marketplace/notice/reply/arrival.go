@@ -121,7 +121,7 @@ func (g *guestEmail) ownWords() string {
 	if g.link.Subject == "" || g.subject.edited || !g.subject.is(g.link.Subject) {
 		lines = slices.Insert(lines, 0, g.Subject)
 	}
-	return oneLine(strings.Join(lines, " / "), maxWords)
+	return oneLine(g.quotable(strings.Join(lines, " / ")), maxWords)
 }
 
 func (g *guestEmail) decide(v command.View) error {

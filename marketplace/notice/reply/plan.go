@@ -15,6 +15,7 @@ import (
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/notice"
 	"settle.example/settle/marketplace/notice/thanks"
+	"settle.example/settle/marketplace/privacy/neverkept"
 	"settle.example/settle/marketplace/signup"
 )
 
@@ -134,19 +135,24 @@ const (
 )
 
 // Excerpt returns the start of the words that Settle did not write, without the NHSmail footer.
-func (it *Item) Excerpt() string { return excerpt(withoutFooter(it.lines), maxExcerpt) }
+func (it *Item) Excerpt() string { return it.excerpt(withoutFooter(it.lines), maxExcerpt) }
 
 // Doubtful returns the lines that stop the email from being a plain answer.
-func (it *Item) Doubtful() string { return excerpt(it.doubtful, maxDoubtful) }
+func (it *Item) Doubtful() string { return it.excerpt(it.doubtful, maxDoubtful) }
 
 // Text returns all the words that Settle did not write.
-func (it *Item) Text() string { return excerpt(it.lines, 4*len(it.Body)) }
+func (it *Item) Text() string { return it.excerpt(it.lines, 4*len(it.Body)) }
 
 // picture is what Outlook writes in place of a logo.
 var picture = regexp.MustCompile(`\[cid:[^\]\s]*\]`)
 
-func excerpt(text string, most int) string {
-	text = picture.ReplaceAllString(text, "(picture)")
+// quotable returns part of an email without the details that Settle never keeps. Anything that is saved must pass through it.
+func (it *Item) quotable(part string) string {
+	return neverkept.RemoveFrom(it.Subject+"\n"+withoutFooter(it.lines), part)
+}
+
+func (it *Item) excerpt(text string, most int) string {
+	text = picture.ReplaceAllString(it.quotable(text), "(picture)")
 	lines := slices.DeleteFunc(strings.Split(text, "\n"), func(line string) bool { return strings.Trim(line, "_-*= ") == "" })
 	return oneLine(strings.Join(lines, " / "), most)
 }
@@ -445,7 +451,7 @@ func (p *Plan) WriteUndecided(w io.Writer) error {
 	out.Row([]string{"Where", "Who wrote", "Email subject", "What they wrote", "Request", "Reason"})
 	for i := range p.Items {
 		if it := &p.Items[i]; it.Outcome == ToDecide {
-			out.Text([]string{it.Source, it.Sender(), it.Subject, it.Excerpt(), it.Summary, it.Reason})
+			out.Text([]string{it.Source, it.Sender(), it.quotable(it.Subject), it.Excerpt(), it.Summary, it.Reason})
 		}
 	}
 	return out.Close()

@@ -65,7 +65,7 @@ func TestAnAnswerSentInTimeCounts(t *testing.T) {
 func TestMailFromKnownPeopleReachesTheLead(t *testing.T) {
 	p := storetest.NewMailing(t)
 	guest := p.Do(p.Founder, storetest.Nurse(p.Dates.From, "Ana", "Lopez", func(a *arrivals.RecordArrival) { a.Personal.Email = "ana@example.net" }))
-	const unsafe = "From: ana@example.net\nSubject: Re: Your pack\n\nI do not feel safe"
+	const unsafe = "From: ana@example.net\nSubject: Re: Your pack\n\nI do not feel safe. He has my passport, number A0000001"
 	for email, want := range map[string]string{
 		unsafe: "New task",
 		"From: Ana Lopez <new@example.net>\n\nHelp":                        "For you to decide",
@@ -83,5 +83,5 @@ func TestMailFromKnownPeopleReachesTheLead(t *testing.T) {
 	saved := storetest.Must(p.Founder.Journey(t.Context(), guest)).Messages[0]
 	expect.Equal(t, saved.Topic, arrivals.MessageOther)
 	expect.Contains(t, saved.Key, "wrote_call_", "older versions keep this topic from hosts")
-	expect.Contains(t, saved.Words, "I do not feel safe")
+	expect.Contains(t, saved.Words, "I do not feel safe. He has my passport, number [removed]")
 }

@@ -102,7 +102,7 @@ func (p *planner) aboutSupportRequest(m Message, s subject) (Item, error) {
 func (it *Item) answerTo(prompt string) string {
 	for line := range strings.Lines(notice.OneQuestionALine(it.lines)) {
 		if answer, found := strings.CutPrefix(line, prompt); found {
-			return oneLine(answer, core.MaxName)
+			return oneLine(it.quotable(answer), core.MaxName)
 		}
 	}
 	return ""

@@ -12,7 +12,9 @@ import (
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/diary"
+	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/privacy/neverkept"
 )
 
 // taskDays is the age from which an email makes no task, so that importing a whole mailbox does not fill Home.
@@ -100,9 +102,12 @@ func (it *Item) reminder(v command.View, email diary.Email) (_ diary.Add, err er
 	text := "Settle has not kept the text of this email, so read it in the mailbox."
 	theirs := (it.theirs || it.isFrom(q.name, contact.Email)) && !it.attached && !readSubject(it.Subject).forwarded
 	if theirs && !it.About.IsZero() && it.Excerpt() != "" {
-		text = "They wrote: “" + it.Excerpt() + "” The subject was “" + it.Subject + "”."
+		text = "They wrote: “" + it.Excerpt() + "” The subject was “" + it.quotable(it.Subject) + "”."
 	} else if theirs && !it.About.IsZero() {
-		text += " The subject was “" + it.Subject + "”."
+		text += " The subject was “" + it.quotable(it.Subject) + "”."
+	}
+	if strings.Contains(text, guests.RemovedMark) {
+		text += " Settle never keeps " + neverkept.Any + ", so read those in the mailbox."
 	}
 	if !it.sent.IsZero() {
 		text += " It was sent on " + core.InstantOf(it.sent).String() + "."

@@ -53,3 +53,20 @@ func TestSavingAnAnswerFinishesItsTask(t *testing.T) {
 	expect.Len(t, tasksAfter(false, false), 1)
 	expect.Len(t, tasksAfter(false, true), 0)
 }
+
+func TestATaskKeepsNoBankDetails(t *testing.T) {
+	p := storetest.NewMailing(t)
+	for subject, words := range map[string]string{
+		"Re: Confirmed":       "Thanks. My sort code is 00-11-22 and my account number is 12345678.",
+		"My bank details":     "12345678",
+		"Account no 12345678": "Please pay me there",
+	} {
+		p.ImportReply(fmt.Sprintf("From: sian@example.org\nSubject: %s (%.10s)\n\n%s", subject, p.Booking.String(), words))
+		tasks := p.EmailTasks(p.Lead)
+		expect.Len(t, tasks, 1, subject)
+		expect.Contains(t, tasks[0].Detail, "[removed]")
+		expect.Lacks(t, fmt.Sprint(tasks), "12345678")
+		expect.Lacks(t, fmt.Sprint(tasks), "00-11-22")
+		p.Do(p.Lead, tasks[0].Ways()[0].Do)
+	}
+}

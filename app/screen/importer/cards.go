@@ -159,6 +159,9 @@ func (s *screen) summary() fyne.CanvasObject {
 		if questions := s.possibleCorrections(); questions != nil {
 			card.Add(questions)
 		}
+		if len(s.plan.NoFlights) > 0 {
+			card.Add(s.whoIsInUK())
+		}
 		if row := s.offers(); len(row.Objects) > 0 {
 			card.Add(row)
 		}
@@ -436,6 +439,12 @@ func (s *screen) columns() fyne.CanvasObject {
 			choices = slices.Clone(options)
 			choices[slices.IndexFunc(options, func(o xwidget.Option) bool { return o.Value == field })].Label = label
 		}
+		neverKept := s.b.table.NeverKept(i)
+		if neverKept != "" {
+			choices = slices.DeleteFunc(slices.Clone(options), func(o xwidget.Option) bool {
+				return o.Value != "" && !s.b.table.MayRead(i, o.Value)
+			})
+		}
 		choose := s.newSelect("Do not import", choices, func(o xwidget.Option) { s.mapColumn(i, o.Value) })
 		if at, ok := s.b.read.Mapping[intake.LeavingDate]; ok && at == i {
 			field = intake.LeavingDate
@@ -446,6 +455,8 @@ func (s *screen) columns() fyne.CanvasObject {
 			hint = "Check this column. " + hint
 		} else if s.b.read.IsConsent(s.b.table, i) {
 			hint = "Anyone who has not agreed is left out."
+		} else if c.Field == "" && neverKept != "" {
+			hint = "Settle never keeps " + string(neverKept) + "."
 		}
 		fields = append(fields, xwidget.NewField(s.columnLabel(i), hint, choose))
 	}

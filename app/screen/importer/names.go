@@ -23,7 +23,7 @@ func (s *screen) possibleNames() (columns []xwidget.Option) {
 		switch field, _, _ := strings.Cut(column.Field, ":"); {
 		case field == "name", field == "given_name", field == "family_name", field == "ref" && s.b.table.HeaderLine > 0:
 			return nil
-		case field == "" && hasWords(s.b.table, i):
+		case field == "" && s.b.table.MayRead(i, "name") && hasWords(s.b.table, i):
 			columns = append(columns, xwidget.Option{Value: strconv.Itoa(i), Label: s.columnLabel(i) + ": " + first(s.b.table, i)})
 		}
 	}

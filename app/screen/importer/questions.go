@@ -63,6 +63,23 @@ func (s *screen) roomQuestions() fyne.CanvasObject {
 	return xwidget.FormColumn(float32(len(fields))*340, xwidget.Columns(len(fields), 220, look.Space16, fields...))
 }
 
+// whoIsInUK asks about the new people whose landing is empty. One answer can stand for them all.
+func (s *screen) whoIsInUK() fyne.CanvasObject {
+	const most = 60 // the answer for everyone covers any others
+	people := s.plan.NoFlights
+	options := []xwidget.Option{{Value: "yes", Label: "Yes, already in the UK"}, {Value: "no", Label: "No, leave out for now"}}
+	var fields []fyne.CanvasObject
+	if len(people) > 1 {
+		label := fmt.Sprintf("Are the %d people with no landing date already in the UK?", len(people))
+		fields = append(fields, s.chooseAnswer(label, "You can also answer for each person", intake.AskInUK, "", options))
+	}
+	for _, who := range people[:min(len(people), most)] {
+		label := fmt.Sprintf("Is %s (line %d) already in the UK?", who.Name, who.Line)
+		fields = append(fields, s.chooseAnswer(label, "This row has no landing date", who.Field(), s.b.answers.All[intake.AskInUK], options))
+	}
+	return xwidget.Columns(2, 320, look.Space16, fields...)
+}
+
 // possibleCorrections asks about each row that may correct a room or its address, move an event or bring back old details, or returns nil.
 func (s *screen) possibleCorrections() fyne.CanvasObject {
 	const most = 60 // any others are asked about at the next import

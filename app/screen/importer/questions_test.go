@@ -45,3 +45,18 @@ func TestThePreviewAsksWhetherARowCorrectsARoom(t *testing.T) {
 	expect.Len(t, listed, 1)
 	expect.Equal(t, listed[0].Title, "Garden room")
 }
+
+func TestThePreviewAsksWhoIsAlreadyInTheUK(t *testing.T) {
+	desk, _, screen := put(t, "arrivals")
+	screen.(ui.Paster).Pasted("Name\tLanding date\tFirst working day\tAccount No\nAda Obi\t16 March\t23 March\t21213029\n" +
+		"Bea Second\t\t23 March\t\nCy Third\t\t23 March\t\n")
+	answer := func(question, value string) {
+		fieldLabelled(t, desk, question).Control.(*xwidget.RadioGroup).OnChanged(xwidget.Option{Value: value})
+	}
+	uitest.Wants(t, desk.Page(), "1 new, 2 rejected", "Settle never keeps bank details.")
+	uitest.Lacks(t, desk.Page(), "21213029")
+	answer("Are the 2 people with no landing date already in the UK?", "yes")
+	uitest.Wants(t, desk.Page(), "3 new")
+	answer("Is Cy Third (line 4) already in the UK?", "no")
+	uitest.Press(t, desk, "Import 2 people")
+}

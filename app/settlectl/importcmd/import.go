@@ -230,6 +230,7 @@ var howToAnswer = map[string]string{
 	intake.AskSameRoom:   "To correct the room, add --all same_room=yes. To add a new room, add --all same_room=no. For one row, use same_room:LINE.",
 	intake.AskSameEvent:  "To move the event, add --all same_event=yes. To add a new event, add --all same_event=no. For one row, use same_event:LINE.",
 	intake.AskGoBack:     "To go back to the list’s details, add --all go_back=yes. To keep Settle’s, add --all go_back=no. For one row, use go_back:LINE.",
+	intake.AskInUK:       "If they are already in the UK, add --all in_uk=yes. To leave them out until they have a landing date, use no. For one row, use in_uk:LINE.",
 	intake.AskRentPeriod: "To choose the rent period, add --all rent_per=week. You can also use night, month or stay.",
 
 	intake.AskSupply:      "To give the type of the rooms, add --all supply=home, --all supply=trust or --all supply=university.",

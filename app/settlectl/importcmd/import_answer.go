@@ -142,7 +142,7 @@ func (c *importFlags) check(t *intake.Table, columns []intake.Column) error {
 	}
 	fields = append(fields, intake.AskDates, intake.AskMarked, intake.AskRentPeriod, intake.AskDraft, intake.AskSender, intake.AskPrivate,
 		intake.AskAgreed, intake.AskReplace, intake.AskRenew, intake.AskChecked, intake.AskRename, intake.AskSamePerson, intake.AskSameRoom,
-		intake.AskSameEvent, intake.AskMoved, intake.AskGoBack)
+		intake.AskSameEvent, intake.AskMoved, intake.AskGoBack, intake.AskInUK)
 	for field := range c.All {
 		if !slices.Contains(fields, intake.WithoutLine(field)) {
 			return noField(field, fields)

@@ -23,7 +23,7 @@ type OtherName struct {
 func (o OtherName) Field() string { return AskSamePerson + ":" + strconv.Itoa(o.Line) }
 
 // askedOfRows are the questions that can have an answer for each line.
-var askedOfRows = []string{AskSamePerson, AskSameRoom, AskSameEvent, AskMoved, AskGoBack}
+var askedOfRows = []string{AskSamePerson, AskSameRoom, AskSameEvent, AskMoved, AskGoBack, AskInUK}
 
 // WithoutLine returns a field of [Answers.All] without the line that [OtherName.Field] or [OtherRoom.Field] adds.
 func WithoutLine(field string) string {

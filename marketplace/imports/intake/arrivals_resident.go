@@ -2,10 +2,16 @@ package intake
 
 import (
 	"cmp"
+	"context"
+	"slices"
+	"strconv"
 
 	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/imports"
+	"settle.example/settle/marketplace/imports/spreadsheet"
 )
 
 // cameLongBefore reports whether a landing is too early to be the journey to a job that starts on a day.
@@ -37,9 +43,12 @@ func (r *arrivalReader) startInUK() core.Instant {
 	case dated && !start.yearless && cameLongBefore(landing.date(), day) && landing.at.Before(r.recently()):
 		r.warn("The landing date “%s” is over a year before the first working day. Settle treats a new arrival as already in the UK, "+
 			"and uses their first working day. If they are still to fly, correct the year.", landing.date().Long())
+	case r.hasNoTravel() && r.m.has(landingDate):
+		trial := *r
+		r.hasNoFlight = trial.route("") != core.RouteDomestic
 	case r.hasNoTravel():
-		r.warn("There is no landing date. Settle treats a new arrival as already in the UK, and uses their first working day. " +
-			"If they are coming from abroad, enter their landing date.")
+		r.warn("This list has no landing dates, so it is read as a list of people who are already in the UK. " +
+			"For anyone who is coming from abroad, add a “Landing date” column.")
 	default:
 		return 0
 	}
@@ -57,6 +66,71 @@ func (r *arrivalReader) hasNoTravel() bool {
 	}
 	trial := *r
 	return trial.route("") != core.RouteInternational
+}
+
+// AskInUK is the field of Answers.All that says whether new people with an empty landing are already in the UK: "yes"
+// or "no". With no answer their rows are rejected, because their flights may only not be booked yet.
+const AskInUK = "in_uk"
+
+// NoFlight is the row of such a person.
+type NoFlight struct {
+	Line int
+	Name string
+}
+
+// Field returns the field of [Answers.All] that answers [AskInUK] for this row only.
+func (n NoFlight) Field() string { return AskInUK + ":" + strconv.Itoa(n.Line) }
+
+// askIfInUK returns the rows that need no answer, or whose answer is yes. A record already says where its person lives.
+func (p *Plan) askIfInUK(ctx context.Context, store Store, rows []row) (kept []row, _ error) {
+	if !slices.ContainsFunc(rows, func(r row) bool { return r.hasNoFlight }) {
+		return rows, nil
+	}
+	var abroad []*Row
+	namer := newScreener(p.table, p.Reading)
+	err := inspect(ctx, store, func(v command.View) error {
+		for _, r := range rows {
+			isNew, err := r.isNewWithoutFlight(v)
+			if err != nil {
+				return err
+			}
+			if !isNew {
+				kept = append(kept, r)
+				continue
+			}
+			who := NoFlight{r.source.Line, namer.name(r.source)}
+			p.NoFlights = append(p.NoFlights, who)
+			switch cmp.Or(p.Reading.all[who.Field()], p.Reading.all[AskInUK]) {
+			case "yes":
+				kept = append(kept, r)
+			case "no":
+				abroad = append(abroad, r.source)
+			default:
+				p.ask(AskInUK)
+				p.reject(r.source, "", core.Refused, "“"+spreadsheet.Short(who.Name)+"” has no landing date. "+
+					"Enter the date, or choose whether they are already in the UK.")
+			}
+		}
+		return nil
+	})
+	p.leaveOut(abroad, "has no landing date yet. Enter one when you can, even an expected date, and import the list again")
+	return kept, err
+}
+
+// isNewWithoutFlight counts someone whose import was undone as new.
+func (r *row) isNewWithoutFlight(v command.View) (bool, error) {
+	if !r.hasNoFlight {
+		return false, nil
+	}
+	id, err := r.findRecord(v)
+	if err != nil || id.IsZero() {
+		return true, err
+	}
+	records, err := guests.RecordsOf(v, id)
+	if err != nil {
+		return false, err
+	}
+	return records[0].Closed && records[0].Reason == core.ReasonAddedByMistake, nil
 }
 
 // keepResidence stops a row from replacing a recorded landing with a guess, or a first working day with an old landing.

@@ -45,6 +45,8 @@ type reader struct {
 	followUps []followUp
 	cautions  []string // for the top of the preview, each with a place for the lines
 
+	hasNoFlight bool // the row leaves it open whether an arrival is in the UK; see askIfInUK
+
 	newHost   bool // the room's host is not a member, and the user could add them
 	gainsHost bool // the same pass adds the room's host first, which a dry run cannot show
 }

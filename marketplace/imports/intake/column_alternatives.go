@@ -158,6 +158,9 @@ func (m Mapping) addAlternatives(t *Table, all []columnMatch, taken map[int]bool
 func (r *reader) column(key string) (int, bool) {
 	for _, i := range r.read.alternatives[key] {
 		cell := r.row.Cells[i]
+		if key == "flight" && r.t.hasNoSuchLeg(i, cell) {
+			continue
+		}
 		if !saysNothing(cell) && r.row.markup.StrikeOf(i) != spreadsheet.WhollyStruck {
 			return i, true
 		}

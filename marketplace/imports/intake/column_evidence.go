@@ -118,7 +118,10 @@ func (v *vocabulary) aboutOther(key, heading string) bool {
 	if key == "trust_ods" && v.has("arrival_local") && slices.Contains(words, "current") {
 		return true
 	}
-	if v.list == "people" && ofGuest.MatchString(written.Fold(heading)) || v.list == "stays" && key == "trust_ods" && slices.Contains(words, "host") {
+	if v.list == "people" && ofGuest.MatchString(written.Fold(heading)) {
+		return true
+	}
+	if v.list == "stays" && key == "trust_ods" && hasWord(words, wordSet("host")) {
 		return true
 	}
 	if len(v.senses[strings.Join(words, " ")]) > 0 && v.meanings(heading)[key].whole {

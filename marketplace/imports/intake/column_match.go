@@ -30,6 +30,9 @@ func (v *vocabulary) match(t *Table, samples []*sample) (Mapping, []float64) {
 	var all []columnMatch
 	qualifiers := make([]string, len(t.Header))
 	for i, heading := range t.Header {
+		if t.NeverKept(i) != "" {
+			continue
+		}
 		if qualifiers[i] = qualifierOf(heading, samples[i]); qualifiers[i] == "" {
 			all = append(all, v.candidates(t, i, samples[i])...)
 		}
@@ -91,8 +94,8 @@ func withoutWeaker(t *Table, all []columnMatch) []columnMatch {
 	})
 }
 
-// fromFlight are the keys of which a list of several flights has several columns.
-var fromFlight = map[string]bool{"arrival_local": true, "arrival_local:time": true, "arrival_airport": true, "flight": true, "terminal": true}
+// fromFlight are the keys of which a list of several flights has several columns. For the flights themselves, see addLegs.
+var fromFlight = map[string]bool{"arrival_local": true, "arrival_local:time": true, "arrival_airport": true, "terminal": true}
 
 // further lists the fields that may have several columns, whose texts are joined.
 var further = map[string]bool{"need": true, "note": true, "description": true}

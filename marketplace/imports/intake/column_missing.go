@@ -152,7 +152,7 @@ func checkAnswers(all map[string]string) error {
 		AskDates: {DatesDayFirst, DatesMonthFirst, DatesSwapped}, AskMarked: {MarkedImport, MarkedSkip}, AskPrivate: {"remove", "keep"},
 		AskAgreed: {"yes", "no"}, AskReplace: {"yes", "no"}, AskRenew: {"yes", "no"}, AskSender: {"yes", "no"},
 		AskDraft: {"yes", "no"}, AskChecked: {"yes", "no"}, AskRename: {"yes", "no"}, AskSamePerson: {"yes", "no"},
-		AskSameRoom: {"yes", "no"}, AskSameEvent: {"yes", "no"}, AskMoved: {"yes", "no"}, AskGoBack: {"yes", "no"},
+		AskSameRoom: {"yes", "no"}, AskSameEvent: {"yes", "no"}, AskMoved: {"yes", "no"}, AskGoBack: {"yes", "no"}, AskInUK: {"yes", "no"},
 	}
 	for question, said := range all {
 		if allowed := choices[WithoutLine(question)]; allowed != nil && said != "" && !slices.Contains(allowed, said) {

@@ -49,7 +49,7 @@ func (v *vocabulary) isPlain(t *Table, column int, field string) bool {
 // cautionUnread explains the columns that were not plain enough to read.
 func (p *Plan) cautionUnread(v *vocabulary) {
 	for i, c := range p.Reading.Columns {
-		if c.Field != "" || !p.Reading.samples[i].filled {
+		if c.Field != "" || !p.Reading.samples[i].filled || p.table.NeverKept(i) != "" {
 			continue
 		}
 		meanings, name := v.meanings(c.Heading), p.table.columnName(i)

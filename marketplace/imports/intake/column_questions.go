@@ -80,7 +80,7 @@ func (p *Plan) askAboutColumns(list string) {
 func (p *Plan) mayHold(column int, field string) bool {
 	values, heading := p.Reading.samples[column], p.table.upper[column]+" "+p.table.Header[column]
 	switch {
-	case p.Reading.says(field):
+	case p.Reading.says(field), !p.table.MayRead(column, field):
 		return false
 	case field == "when_free":
 		return values.share(isAnswer) < 1

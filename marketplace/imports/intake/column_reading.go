@@ -123,12 +123,13 @@ func Understand(t *Table, columns []Column, a Answers) *Reading {
 	}
 	m, points := v.match(t, samples)
 	m.reconcile(t, samples, a)
+	m.addLegs(v, t, samples, points)
 	m.addHostColumns(v.list, t, samples, points)
 	r := describe(t, m, samples, a)
 	for i := range r.Columns {
 		r.Columns[i].Sure = points[i] >= sure || t.emailed && r.Columns[i].Field == "rent_week" || // even if the answer is "not sure"
 			isOwnHeading(t.Header, i, r.Columns[i].Field) ||
-			r.Columns[i].Field == "" && points[i] > enough
+			r.Columns[i].Field == "" && (points[i] > enough || t.NeverKept(i) != "")
 	}
 	return r.chosen(t, samples, a)
 }
@@ -155,6 +156,9 @@ func (r *Reading) chosen(t *Table, samples []*sample, a Answers) *Reading {
 // readingFor interprets a table with a mapping, or detects one if m is nil. It fails if a required field has no column.
 func readingFor(t *Table, columns []Column, m Mapping, a Answers) (*Reading, error) {
 	if err := checkAnswers(a.All); err != nil {
+		return nil, err
+	}
+	if err := a.checkNeverKept(t); err != nil {
 		return nil, err
 	}
 	read := Understand
@@ -195,6 +199,7 @@ func describe(t *Table, m Mapping, samples []*sample, a Answers) *Reading {
 	if a.Reference == nil {
 		a.Reference = builtinNames().ref
 	}
+	m = m.withoutNeverKept(t)
 	r := &Reading{
 		reference: a.Reference,
 		Mapping:   m, Columns: make([]Taken, len(t.Header)), today: a.Today, all: a.All, samples: samples,
@@ -234,8 +239,11 @@ func (r *Reading) says(field string) bool {
 const LeavingDate = "nights_wanted:last"
 
 // Choose assigns a column to a field, or to none if field is empty. If the column holds times and another holds that
-// field's dates, it becomes the time part.
+// field's dates, it becomes the time part. Nothing changes if the field may not read the column: see [Table.MayRead].
 func (r *Reading) Choose(t *Table, column int, field string) {
+	if field != "" && !t.MayRead(column, field) {
+		return
+	}
 	for key := range revisable {
 		r.Mapping.setColumns(key, slices.DeleteFunc(r.Mapping.columnsOf(key), func(i int) bool { return i == column })...)
 	}

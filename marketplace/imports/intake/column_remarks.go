@@ -84,12 +84,15 @@ func (r *Reading) remarks(t *Table, columns []Column) []Remark {
 }
 
 // unreadColumns names the columns that none of the readings uses, if there are any.
-func unreadColumns(t *Table, readings ...*Reading) []Remark {
+func unreadColumns(t *Table, readings ...*Reading) (all []Remark) {
 	var unread []string
+	var withheld []int
 	ofArrivals := readings[0].Mapping.has(landingDate)
 	for i, heading := range t.Header {
 		switch {
 		case slices.ContainsFunc(readings, func(r *Reading) bool { return r.Columns[i].Field != "" }):
+		case t.NeverKept(i) != "":
+			withheld = append(withheld, i)
 		case i == t.stampColumn(ofArrivals): // it orders the answers
 		case readings[0].IsConsent(t, i): // it decides who is left out
 		case t.emailed && signup.IsHelpQuestion(heading): // it decides the roles, even if only a room is offered
@@ -99,10 +102,13 @@ func unreadColumns(t *Table, readings ...*Reading) []Remark {
 			unread = append(unread, t.columnName(i))
 		}
 	}
-	if len(unread) == 0 {
-		return nil
+	if len(unread) > 0 {
+		all = append(all, Remark{Text: "Settle has not imported these columns: " + strings.Join(unread, ", ") + "."})
 	}
-	return []Remark{{Text: "Settle has not imported these columns: " + strings.Join(unread, ", ") + "."}}
+	if len(withheld) > 0 {
+		all = append(all, t.neverKeptRemark(withheld))
+	}
+	return all
 }
 
 var orderWords = map[written.DayOrder]string{written.DayFirst: DatesDayFirst, written.MonthFirst: DatesMonthFirst}

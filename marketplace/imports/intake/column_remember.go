@@ -70,7 +70,7 @@ func Remember(ctx context.Context, store Settings, what string, t *Table, r *Rea
 	maps.DeleteFunc(c.All, func(field, _ string) bool {
 		once := []string{
 			AskDates, AskMarked, AskAgreed, AskReplace, AskRenew, AskChecked, AskRename, AskSamePerson, AskSameRoom, AskSameEvent,
-			AskMoved, AskGoBack, AskSender, AskPrivate, AskDraft, AskSharedSpace, AskFurnished, AskPermission, AskSupply, "address", "work_site_postcode",
+			AskInUK, AskMoved, AskGoBack, AskSender, AskPrivate, AskDraft, AskSharedSpace, AskFurnished, AskPermission, AskSupply, "address", "work_site_postcode",
 		}
 		return slices.Contains(once, WithoutLine(field)) || required[field].what != ""
 	})

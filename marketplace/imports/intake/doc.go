@@ -62,9 +62,11 @@
 //
 // Each pair of a column and a field gets a score: up to 0.6 for the heading (see headings.csv), and up to 0.4 for the
 // share of the first 300 values that fit. The best pairs are taken first, each column and field once. A score of 0.8 is
-// certain; from 0.34 the column is used but marked. Data that Settle must not store, such as passports and dates of
-// birth, competes like a field and is then ignored. A first line that names all the standard columns is always the
-// header.
+// certain; from 0.34 the column is used but marked. A heading that Settle knows but has no field for competes like a
+// field, and is then ignored. A first line that names all the standard columns is always the header.
+//
+// Before that, reading a file marks the columns that Settle never keeps, such as passport numbers, and removes such
+// details from all other cells (column_never_kept.go). Nobody can choose a marked column.
 //
 // A score alone never supplies a name, date, amount or organisation: column_evidence.go says what else the heading
 // needs. A field may have several columns, such as a revised and an original date, and each row takes the first that it

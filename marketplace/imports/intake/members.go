@@ -18,9 +18,9 @@ import (
 
 // PeopleColumns are the columns of a list of hosts and volunteers.
 var PeopleColumns = []Column{
-	{"name", "Full name", []string{"host", "host name", "host s name", "volunteer", "volunteer name", "landlord", "landlord name", "owner name"}, true},
-	{"email", "Email", []string{"host email", "host s email", "host email address", "landlord email", "contact email", "nhs email", "work email address"}, false},
-	{"phone", "Phone", []string{"host phone", "host s phone", "host mobile", "host phone number", "landlord phone", "contact phone", "mobile phone number"}, false},
+	{"name", "Full name", []string{"host", "host name", "hosts name", "host s name", "volunteer", "volunteer name", "landlord", "landlord name", "owner name"}, true},
+	{"email", "Email", []string{"host email", "hosts email", "host s email", "host email address", "landlord email", "contact email", "nhs email", "work email address"}, false},
+	{"phone", "Phone", []string{"host phone", "hosts phone", "host s phone", "host mobile", "host phone number", "landlord phone", "contact phone", "mobile phone number"}, false},
 	{"given_name", "First name", nil, false},
 	{"family_name", "Last name", nil, false},
 	{"trust_ods", "Organisation", nil, false},

@@ -362,14 +362,14 @@ var weekdays = []string{"mon", "tue", "wed", "thu", "fri", "sat", "sun"}
 
 // days reads "Mon, Wed", "Monday to Friday", "weekends" or "any day"; none is any.
 func (r *offerReader) days() core.Weekdays {
-	var all core.Weekdays
-	for _, part := range strings.FieldsFunc(r.text("days"), func(c rune) bool { return strings.ContainsRune(",;/|&\n", c) }) {
-		days, ok := daysIn(written.Fold(through.Replace(part)))
-		if !ok {
-			r.fail("days", "%q is not a day of the week. Enter days like “Mon, Wed” or “Mon to Fri”. "+
-				"Leave the cell empty if any day is suitable.", spreadsheet.Short(part))
-		}
-		all |= days
+	said := r.text("days")
+	all, unknown := daysListed(said)
+	if unknown != "" {
+		r.fail("days", "%q is not a day of the week. Enter days like “Mon, Wed” or “Mon to Fri”. "+
+			"Leave the cell empty if any day is suitable.", spreadsheet.Short(unknown))
+	}
+	if hasWord(foldedWords(said), timesOfDay) {
+		r.warn("Settle has only used the days in “%s”. An offer does not have a time of day.", spreadsheet.Short(said))
 	}
 	if all == 0x7f {
 		return 0 // any
@@ -377,16 +377,28 @@ func (r *offerReader) days() core.Weekdays {
 	return all
 }
 
+// daysListed returns the days in a cell, or the first part of it that names none.
+func daysListed(cell string) (all core.Weekdays, unknown string) {
+	for _, part := range strings.FieldsFunc(cell, func(c rune) bool { return strings.ContainsRune(",;/|&\n", c) }) {
+		days, ok := daysIn(written.Fold(through.Replace(part)))
+		if !ok {
+			return 0, part
+		}
+		all |= days
+	}
+	return all, ""
+}
+
+var timesOfDay = wordSet("morning afternoon evening daytime")
+
 var through = strings.NewReplacer("-", " to ", "–", " to ")
 
 func daysIn(said string) (all core.Weekdays, ok bool) {
 	switch strings.TrimSuffix(said, "s") {
 	case "any", "any day", "any time", "anytime", "every day", "all", "all day", "always", "daily", "flexible", "whenever":
 		return 0x7f, true
-	case "weekday", "working day":
+	case "working day":
 		return 0x1f, true
-	case "weekend":
-		return 0x60, true
 	}
 	first, toward := -1, false
 	for word := range strings.FieldsSeq(said) {
@@ -394,7 +406,14 @@ func daysIn(said string) (all core.Weekdays, ok bool) {
 			toward = true
 			continue
 		}
-		if word == "and" {
+		switch singular := strings.TrimSuffix(word, "s"); {
+		case word == "and", timesOfDay[singular] && all != 0: // "Evenings and weekends" means more than weekends
+			continue
+		case singular == "weekday":
+			all |= 0x1f
+			continue
+		case singular == "weekend":
+			all |= 0x60
 			continue
 		}
 		day := -1

@@ -132,6 +132,7 @@ func TestDaysOfTheWeek(t *testing.T) {
 	_, s, members := withVolunteers(t)
 	for said, want := range map[string]core.Weekdays{
 		"": 0, "any day": 0, "weekdays": 0x1f, "Weekend": 0x60, "Mon-Fri": 0x1f, "Tuesday": 0x02, "Thurs; Sat": 0x28, "Fri to Mon": 0x71, "every day": 0,
+		"Weekday evenings": 0x1f, "Saturday mornings and Sundays": 0x60, "Weekday evenings and weekends": 0,
 	} {
 		p := planOffers(t, s, members, "ref,kind,volunteer,trust_ods,days\nV1,gp,Ben Cole,RA2,"+said+"\n")
 		if len(p.Commands) != 1 {
@@ -140,4 +141,10 @@ func TestDaysOfTheWeek(t *testing.T) {
 			t.Errorf("%q is %07b, want %07b", said, got, want)
 		}
 	}
+}
+
+func TestAVolunteersAvailabilityIsNoStatus(t *testing.T) {
+	said := newTrust(t).bring("form", "list.csv", "Name,Email,How can you help?,Availability\nIvy Stone,ivy@example.org,Buddy,Weekday evenings")
+	expect.Contains(t, said, "only used the days")
+	expect.Lacks(t, said, "unknown status")
 }

@@ -51,6 +51,7 @@ type Plan struct {
 
 	OtherAddresses []OtherAddress // the same
 	OlderValues    []OlderValues  // the same
+	NoFlights      []NoFlight     // the same
 
 	Reminders []diary.Add // about guests who may no longer come as planned; Apply saves them
 
@@ -172,6 +173,7 @@ type row struct {
 	formerKeys [][16]byte // see reader
 
 	askedIfMoved bool     // see askIfMoved
+	hasNoFlight  bool     // see askIfInUK
 	goesBack     bool     // see askIfGoesBack
 	newerChecks  bool     // than its room has
 	unanswered   []string // the questions about its room
@@ -211,6 +213,9 @@ func (p *Plan) gather(ctx context.Context, store Store, one string, read func(*R
 		return err
 	}
 	if rows, err = p.askIfSameRooms(ctx, store, rows); err != nil {
+		return err
+	}
+	if rows, err = p.askIfInUK(ctx, store, rows); err != nil {
 		return err
 	}
 	if err := p.withholdDetails(ctx, store, rows); err != nil {
@@ -268,7 +273,7 @@ func (p *Plan) parse(read func(*Row) (*reader, command.Command, [16]byte)) (rows
 		next := row{
 			source: source, command: c, same: r.same, recognise: r.recognise, gainsHost: r.gainsHost,
 			name: r.person, answerer: r.answerer, answered: p.stamps[source.Line], about: r.about,
-			followUps: r.followUps, lacks: r.cautions, titled: r.titled, offered: r.offered,
+			followUps: r.followUps, lacks: r.cautions, titled: r.titled, offered: r.offered, hasNoFlight: r.hasNoFlight,
 		}
 		if key != [16]byte{} {
 			next.key, next.formerKeys = key, r.formerKeys

@@ -61,7 +61,8 @@ func (p *Plan) eachReject(row func([]string)) {
 	rows := slices.Clone(p.Rejected)
 	slices.SortStableFunc(rows, func(a, b Reject) int { return a.Line - b.Line })
 	for _, r := range rows {
-		row(withReason(p.withProfession(p.spelledOut(r.Line, p.written(r)), p.Reading.Title), old, r.Reason))
+		cells := p.table.withoutNeverKept(p.spelledOut(r.Line, p.written(r)), p.mapping)
+		row(withReason(p.withProfession(cells, p.Reading.Title), old, r.Reason))
 	}
 }
 

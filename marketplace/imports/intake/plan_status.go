@@ -137,7 +137,7 @@ func (s *screener) markOf(r *Row) (mark string, certain bool) {
 		if role == noStatus || r.Cells[i] == "" || r.markup.StrikeOf(i) == spreadsheet.WhollyStruck {
 			continue
 		}
-		marked, certain := s.status(role, r.Cells[i])
+		marked, certain := s.status(role, r.ownWords(i))
 		if s.ofStays && saysNoStay(s.read.Columns[i].Heading, role, r.Cells[i]) {
 			marked, certain = true, true
 		}
@@ -201,6 +201,9 @@ func (s *screener) setbackIn(r *Row) (kind, said string) {
 		}
 		if found := s.setbackInCell(i, r.Cells[i]); found != "" && kind != withdrawn {
 			kind, said = found, fmt.Sprintf("is marked “%s” in %s", spreadsheet.Short(r.Cells[i]), s.t.columnName(i))
+			if s.t.NeverKept(i) != "" { // the sentence is saved in a reminder
+				said = "is marked as " + found
+			}
 		}
 	}
 	return kind, said
@@ -261,6 +264,9 @@ func (s *screener) unknownStatus(r *Row) string {
 			continue
 		}
 		if s.read.Columns[i].Field == availabilityColumn.Field { // its words are kept for the leads
+			continue
+		}
+		if days, _ := daysListed(r.Cells[i]); days != 0 { // a volunteer's "Availability"
 			continue
 		}
 		said := written.Fold(spreadsheet.Clip(r.Cells[i], spreadsheet.MaxHeading))

@@ -14,6 +14,7 @@ import (
 	"settle.example/settle/internal/written"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/imports/spreadsheet"
+	"settle.example/settle/marketplace/privacy/neverkept"
 	"settle.example/settle/marketplace/signup"
 )
 
@@ -33,7 +34,9 @@ type Table struct {
 	workbook  bool
 	emailed   bool
 	hidden    []bool   // by column
-	warnings  []string // about how the file was decoded
+	warnings  []string // about how the file was read
+
+	neverKept []neverkept.Detail // by column
 
 	assumedWindows bool // the file is not Unicode, so its accents may be wrong
 
@@ -47,6 +50,8 @@ type Row struct {
 	Cells   []string
 	Problem string // why the row is rejected, if it is
 	markup  spreadsheet.Markup
+
+	hasRemoval bool // a detail that is never kept has been taken out of a cell
 }
 
 // fromText takes the marks away by which cells stay text in a spreadsheet.

@@ -44,7 +44,8 @@ var garbled = regexp.MustCompile(strings.Join([]string{
 	`\p{Ll}‘(l|\PL|$)|œ[^iu]`,                   // Zo‘, No‘l, Raœl
 	`[cfrt]’(a\b|[gn])`,                         // Garc’a, Mart’nez
 	`(?i:[b-df-hj-npqstv-z]š[b-df-hj-np-tv-z])`, // Bjšrn
-	`[À-ÿ]{4}`, // another alphabet
+	`\pL\x{a0}\p{Ll}`,                           // González from MS-DOS, with a no-break space for its á
+	`[À-ÿ]{4}`,                                  // another alphabet
 }, "|"))
 
 // rejectGarbledNames gives a problem to each row with an accented name, once one name shows that the code page is wrong.

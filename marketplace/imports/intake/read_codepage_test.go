@@ -38,7 +38,7 @@ func TestANameInAnotherCodePageIsRejected(t *testing.T) {
 		charmap.Windows1251:   "Олена Коваль",
 		charmap.Windows1253:   "Νίκος Παππάς",
 		charmap.Windows1256:   "محمد علي",
-		charmap.CodePage850:   "José Núñez",
+		charmap.CodePage850:   "José Núñez;Ana González",
 		simplifiedchinese.GBK: "王小明;李娜",
 		japanese.ShiftJIS:     "山田太郎",
 	} {

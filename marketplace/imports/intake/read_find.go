@@ -70,6 +70,7 @@ func (f *finder) fill(t *Table, read *spreadsheet.Contents) error {
 	if t.dropEmptyColumns(); len(t.Header) == 0 {
 		return f.noTable()
 	}
+	t.withholdNeverKept(f.lists)
 	return nil
 }
 

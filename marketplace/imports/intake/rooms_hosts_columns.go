@@ -138,7 +138,8 @@ func (m Mapping) addressColumns(t *Table, samples []*sample) []int {
 	for i, heading := range t.Header {
 		folded := written.Fold(unbracketed(heading))
 		switch words := strings.Fields(folded); {
-		case m.uses(i) || samples[i].share(isEmail) >= 0.5 || samples[i].share(isAnswer) >= 0.8:
+		case m.uses(i) || t.NeverKept(i) != "":
+		case samples[i].share(isEmail) >= 0.5 || samples[i].share(isAnswer) >= 0.8:
 		case addressLine.MatchString(folded):
 			rest = append(rest, i)
 		case addressStart.MatchString(folded):

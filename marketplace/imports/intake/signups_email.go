@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"settle.example/settle/marketplace/imports/spreadsheet"
+	"settle.example/settle/marketplace/privacy/neverkept"
 	"settle.example/settle/marketplace/signup"
 )
 
@@ -22,6 +23,7 @@ func (t *Table) readEmails(text string, columns []Column) error {
 	t.emailed, t.Separator, t.Header, t.HeaderLine = true, ',', answers.Questions, answers.Rows[0].Line
 	t.offers = map[int]signup.Row{}
 	for _, offer := range answers.Rows {
+		offer.Words = neverkept.Remove(offer.Words)
 		row := Row{Line: offer.Line, Cells: offer.Cells}
 		if slices.ContainsFunc(row.Cells, func(cell string) bool { return spreadsheet.Clip(cell, spreadsheet.MaxCell) != cell }) {
 			row.Problem = "One of the answers in this offer is too long. Shorten it and try again."
@@ -33,8 +35,9 @@ func (t *Table) readEmails(text string, columns []Column) error {
 		}
 	}
 	t.addRoomColumns()
+	t.withholdNeverKept(listsOf(columns))
 	for _, words := range answers.Unclaimed {
-		t.quotes = appendOnce(t.quotes, "Settle cannot tell who wrote “"+words+"”. If it matters, add it as a note.")
+		t.quotes = appendOnce(t.quotes, "Settle cannot tell who wrote “"+neverkept.Remove(words)+"”. If it matters, add it as a note.")
 	}
 	t.warnings = append(t.warnings, t.quotes...)
 	return nil

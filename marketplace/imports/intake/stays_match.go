@@ -226,10 +226,11 @@ func (l *stayList) findEarlier(rows []*stayRow) {
 // findRoom sets the row's host and listing, if Settle has exactly one that fits.
 func (l *stayList) findRoom(r *stayRow) error {
 	f, host, email := &r.Stay, wordsOf(r.answer("host_name")), r.answer("host_email")
-	member := l.members.withEmail(email)
-	if all := l.hosts[host]; member == nil && len(all) == 1 && (email == "" || len(all[0].Emails) == 0) {
-		member = all[0]
+	member, named := l.members.withEmail(email), l.hostsAt(host, f.HostOrg)
+	if member == nil && len(named) == 1 && (email == "" || len(named[0].Emails) == 0) {
+		member = named[0]
 	}
+	isNamesake := member == nil && len(named) == 0 && len(l.hosts[host]) > 0
 	if member != nil {
 		f.Host, f.HostOrg, host = member.ID, cmp.Or(f.HostOrg, member.Org), wordsOf(member.Name)
 	}
@@ -264,10 +265,17 @@ func (l *stayList) findRoom(r *stayRow) error {
 		r.useRoom(found[0])
 	case f.Nights.To > l.today && len(found) > 1:
 		r.fail("room", "%d rooms match “%s”. Add a “Room” column with the room’s title or reference.", len(found), spreadsheet.Short(r.Place))
+	case f.Nights.To > l.today && isNamesake:
+		r.fail("host_trust", "This stay has not finished, so it needs a listed room. The member called “%s” is at another trust. "+
+			"If they are the host, correct the host’s trust or add their email address. Otherwise import the host and room first.",
+			spreadsheet.Short(r.text("host_name")))
 	case f.Nights.To > l.today:
 		r.fail("room", "This stay has not finished, so it needs a listed room. Settle cannot find one for “%s”. "+
 			"Check the host, room and postcode, or import the hosts and rooms first.%s", spreadsheet.Short(r.Place), l.likelyHost(r.text("host_name")))
-	case member == nil && len(l.hosts[host]) > 0:
+	case isNamesake:
+		r.warn("The member called “%s” is at another trust, so Settle counts the stay without a host’s name. "+
+			"If they are the host, add their email address and import this list again.", spreadsheet.Short(r.text("host_name")))
+	case member == nil && len(named) > 0:
 		r.warn("Settle cannot tell which member “%s” is, so the stay has no host. Add or check the host’s email address.", spreadsheet.Short(r.Place))
 	case member == nil && host != "":
 		r.warn("The host “%s” is not a member, so Settle counts the stay without their name. "+
@@ -275,6 +283,24 @@ func (l *stayList) findRoom(r *stayRow) error {
 			spreadsheet.Short(r.text("host_name")), l.likelyHost(r.text("host_name")))
 	}
 	return nil
+}
+
+// hostsAt returns the members with a name who belong to a trust, or have a room there. An empty trust stands for any.
+func (l *stayList) hostsAt(name, trust string) []*members.KnownMember {
+	if trust == "" {
+		return l.hosts[name]
+	}
+	isTrust := func(org string) bool {
+		successor, _ := l.options.Trust(org) // of a trust that has merged
+		return org == trust || successor == trust
+	}
+	return slices.DeleteFunc(slices.Clone(l.hosts[name]), func(m *members.KnownMember) bool {
+		hasRoomThere := slices.ContainsFunc(l.rooms[name+"/"], func(id core.ID) bool {
+			room, err := l.view.Room(id)
+			return err == nil && room.HostPerson() == m.ID && isTrust(room.Facts.HostOrg)
+		})
+		return !isTrust(m.Org) && !hasRoomThere
+	})
 }
 
 func (r *stayRow) useRoom(room *core.Room) {

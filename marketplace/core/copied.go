@@ -128,3 +128,22 @@ func (f *PlanCopied) Valid(Date) bool {
 	const mostHours = 24 * 366
 	return f.Org != "" && !f.About.IsZero() && !f.Guest.IsZero() && !f.Reader.IsZero() && f.TurnHours >= 0 && f.TurnHours <= mostHours
 }
+
+// LeadsCopied is a statement of which leads and coordinators a volunteer's computer may seal a report about one match to.
+type LeadsCopied struct {
+	Org     string `cbor:"1,keyasint"` // the guest's
+	Pairing ID     `cbor:"2,keyasint"`
+	Leads   []ID   `cbor:"3,keyasint,omitempty"`
+}
+
+// Kind implements [Fact].
+func (LeadsCopied) Kind() string { return "leads.copied" }
+
+// Version implements [Fact].
+func (LeadsCopied) Version() uint { return 1 }
+
+// OwnerOrg returns the guest's organisation.
+func (f *LeadsCopied) OwnerOrg() string { return f.Org }
+
+// Valid requires the organisation and the match. There may be no leads.
+func (f *LeadsCopied) Valid(Date) bool { return f.Org != "" && !f.Pairing.IsZero() }

@@ -383,6 +383,7 @@ var kinds = func() map[string]kind {
 	add(of[RentStated](AggregateStatement, true))
 	add(of[RentListed](AggregateStatement, true))
 	add(of[PlanCopied](AggregateStatement, true))
+	add(of[LeadsCopied](AggregateStatement, true))
 	add(of[AssessmentGiven](AggregateStatement, true))
 	add(of[FiguresGiven](AggregateStatement, true))
 	add(of[BlocksFixed](AggregateStatement, true))

@@ -40,7 +40,7 @@ func (d *desk) eachUnshared(visit func(t *thread, read []*event, hidden []core.I
 	for _, s := range d.stops().all {
 		visit(s.thread, s.read, s.hidden)
 	}
-	d.eachUnsharedIncident(func(x *incident) { visit(x.thread, x.read, d.hiddenOnceChecked(x)) })
+	d.eachUnsharedIncident(func(x *incident) { visit(x.thread, x.read, x.hidden) })
 }
 
 // adderAmong returns which of some people invited a computer, directly or through computers added since an event.

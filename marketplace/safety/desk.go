@@ -46,6 +46,7 @@ type desk struct {
 	staff     []reader                  // see leadsAndCoordinators
 	merged    *command.Merges           // see merges
 	addresses map[core.ID]string        // see addressOf
+	imported  map[core.ID][]core.ID     // see importedHostsOf
 	checked   map[core.ID][]*core.Entry // see readAllApprovals
 
 	confirming core.ID // see ConfirmComputers
@@ -181,6 +182,12 @@ func isStaff(a core.Actor) bool {
 
 func (d *desk) isCoordinator() bool { return d.me.Roles.Has(core.RoleCoordinator) }
 
+// hasCoordinated reports whether someone is a coordinator, or once was.
+func (d *desk) hasCoordinated(person core.ID) bool {
+	p := d.sys.Persons[person]
+	return p != nil && p.EverHeld(core.RoleCoordinator)
+}
+
 // actsFor reports whether someone is a coordinator or a lead at org. Every lead acts for "".
 func (d *desk) actsFor(a core.Actor, org string) bool {
 	return a.Roles.Has(core.RoleCoordinator) || org == "" && isStaff(a) || d.sys.IsLeadAt(a, org, d.today)
@@ -223,3 +230,8 @@ func with[T comparable](set []T, more ...T) []T {
 }
 
 func compareIDs(a, b core.ID) int { return slices.Compare(a[:], b[:]) }
+
+// without removes values from a set. It never changes the slice that it is given.
+func without[T comparable](set, less []T) []T {
+	return slices.DeleteFunc(slices.Clone(set), func(value T) bool { return slices.Contains(less, value) })
+}

@@ -7,17 +7,20 @@ import (
 	"settle.example/settle/marketplace/core"
 )
 
-// Duties returns what a lead's or coordinator's computer writes by itself after some changes.
+// Duties returns what a computer writes by itself after some changes. Most are for a lead's or coordinator's.
 func (Guards) Duties(v command.View, changes *Changes) ([]core.Draft, error) {
-	if !isStaff(v.Actor()) {
-		return nil, nil
+	changed := map[command.SafetyList][]core.ID{}
+	for _, key := range changes.Lists {
+		changed[key.List] = append(changed[key.List], key.About)
 	}
 	return decide(v, func(d *desk) error {
-		d.announce(changes)
-		changed := map[command.SafetyList][]core.ID{}
-		for _, key := range changes.Lists {
-			changed[key.List] = append(changed[key.List], key.About)
+		if changes.Members || len(changed[ListLeads])+len(changed[ListStops]) > 0 {
+			d.sendHeldReports()
 		}
+		if !isStaff(d.me) {
+			return nil
+		}
+		d.announce(changes)
 		d.keepApprovals(changed)
 		d.keepStops(changes, changed[ListStops])
 		if len(changed[ListMerges])+len(changed[ListStops]) > 0 {
@@ -27,8 +30,9 @@ func (Guards) Duties(v command.View, changes *Changes) ([]core.Draft, error) {
 			d.stopNamesakes()
 		}
 		if changes.Members || len(changed[ListIncidents]) > 0 {
-			d.eachUnsharedIncident(d.passOnIncident)
+			d.passOnIncidents(changed[ListIncidents])
 		}
+		d.copyLeads(changes, len(changed[ListIncidents])+len(changed[ListMerges]) > 0)
 		answered := changes.Answered
 		if changes.Members {
 			answered = d.complainedOf()
@@ -117,6 +121,8 @@ type Changes struct {
 	Lists        []command.SafetyKey
 	Answered     []core.ID // bookings, which Lists leaves out
 	Rooms, Homes []core.ID
+	Listers      map[core.ID]bool // the hosts of those rooms, and the volunteers whose offers have changed
+	Offers       []core.ID
 	Labelled     bool // an entry has arrived that a stop kept from a lead
 	PlainConcern bool // a room has a booking whose plain reason is a safety concern
 }
@@ -124,7 +130,23 @@ type Changes struct {
 // NoteRoom records that a room was folded.
 func (c *Changes) NoteRoom(r *core.Room) {
 	c.Rooms = append(c.Rooms, r.ID)
+	c.noteLister(r.HostPerson())
 	for _, b := range r.Bookings {
 		c.PlainConcern = c.PlainConcern || b.Reason == core.ReasonSafety
 	}
+}
+
+// NoteOffer records that an offer was folded.
+func (c *Changes) NoteOffer(o *core.Offer) {
+	if len(o.Pairings) > 0 {
+		c.Offers = append(c.Offers, o.ID)
+		c.noteLister(o.Facts.Volunteer)
+	}
+}
+
+func (c *Changes) noteLister(person core.ID) {
+	if c.Listers == nil {
+		c.Listers = map[core.ID]bool{}
+	}
+	c.Listers[person] = true
 }

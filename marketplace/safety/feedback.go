@@ -52,8 +52,9 @@ func (c Answers) Decide(v command.View) ([]core.Draft, error) {
 				"confirmed. Ask them after the guest has moved in.")
 		}
 		m := d.matterOfBooking(r, b, otherSide(c.From))
-		if len(d.readersFor(m.org, m.hidden)) == 0 {
-			return core.Errorf(core.Refused, "These answers have not been saved. %s", d.nobodyCanRead(&m))
+		if len(d.readersFor(m.org, m.hidden)) == 0 && c.Safe != core.WishNo { // a safety report is always saved
+			return core.Errorf(core.Refused, "These answers have not been saved, because every lead and coordinator "+
+				"who would get them is involved. %s", d.guardianAdvice(&m))
 		}
 		if unnamed != nil && c.From == core.SideGuest {
 			if c.Safe != core.WishNo {

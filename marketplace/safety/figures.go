@@ -93,7 +93,7 @@ func (c *counter) countIncidents() {
 	for _, t := range c.threads(core.NoteIncident, core.ID{}) {
 		report := t.events[0]
 		matters := c.coversTime(report.entries[0].Clock.Instant()) || !c.ended(t, nil)
-		addIf(&c.figures.UnreadIncidents, c.coversOrg(t.org) && matters && c.isUnread(report))
+		addIf(&c.figures.UnreadIncidents, c.coversOrg(t.org) && matters && !isHeld(report) && c.isUnread(report))
 	}
 }
 

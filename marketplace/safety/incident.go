@@ -44,6 +44,7 @@ type incident struct {
 	closed       *event // nil while it is open
 	ended        bool
 	mistake      string // see mistakeIn
+	unrecorded   bool   // it is hidden from someone whom none of its events names
 	reporterOnly bool   // the actor sees their own report and whether it is closed, and nothing more
 }
 
@@ -73,7 +74,22 @@ func (d *desk) incidents() []*incident {
 	})
 }
 
+// readIncident returns as much of an incident as the actor may read, or nil.
 func (d *desk) readIncident(t *thread) *incident {
+	x := d.decryptIncident(t)
+	if x == nil || d.actsFor(d.me, t.org) && !slices.Contains(x.hidden, d.me.Person) {
+		return x
+	}
+	// A lead who has left the role no longer reads what they wrote in it.
+	report := x.read[0]
+	if report.by != d.me.Person || x.party != d.me.Person && isStaff(d.authorOf(report.entries[0])) && !isStaff(d.me) {
+		return nil
+	}
+	return &incident{thread: t, matter: x.matter, records: x.records, read: x.read[:1], kind: x.kind, ended: d.ended(t, nil), reporterOnly: true}
+}
+
+// decryptIncident returns all that this computer can open, even if it must not be shown to the actor.
+func (d *desk) decryptIncident(t *thread) *incident {
 	if reporter := d.authorOf(t.events[0].entries[0]); d.me.Person.IsZero() || !d.actsFor(d.me, t.org) && reporter.Person != d.me.Person {
 		return nil
 	}
@@ -92,14 +108,11 @@ func (d *desk) readIncident(t *thread) *incident {
 	x.mistake = d.mistakeIn(x.read)
 	d.followMerges(&x.cover)
 	x.party, x.records = d.merges().Kept(x.party), d.guestRecords(x.guests)
-	if d.actsFor(d.me, t.org) && !slices.Contains(x.hidden, d.me.Person) {
-		return x
+	if d.actsFor(d.me, t.org) {
+		hidden := with(x.hidden, d.missedBy(x)...)
+		x.hidden, x.unrecorded = hidden, len(hidden) > len(x.hidden)
 	}
-	// A lead who has left the role no longer reads what they wrote in it.
-	if report.by != d.me.Person || x.party != d.me.Person && isStaff(d.authorOf(report.entries[0])) && !isStaff(d.me) {
-		return nil
-	}
-	return &incident{thread: t, matter: x.matter, records: x.records, read: x.read[:1], kind: x.kind, ended: d.ended(t, nil), reporterOnly: true}
+	return x
 }
 
 func (x *incident) apply(e *event) {
@@ -152,6 +165,7 @@ type Incident struct {
 	Reported   core.Instant
 	KeptUntil  core.Date
 	Correction string // for the reporter, after a [CorrectIncident]
+	Unread     string // for the reporter, while nobody else can read it
 
 	// ReporterOnly is set for someone who reported it and may not read the rest. The fields below are then empty.
 	ReporterOnly bool
@@ -228,6 +242,9 @@ func (d *desk) describeIncident(x *incident) Incident {
 	described.Title = x.title(described.About)
 	described.Correction = correctionWords(d.toldOfCorrection(x))
 	if x.reporterOnly {
+		if isHeld(report) {
+			described.Unread = d.nobodyCanRead(&x.matter)
+		}
 		return described
 	}
 	if described.Owner = d.ownerOf(x); !described.Owner.IsZero() {

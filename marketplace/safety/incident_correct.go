@@ -145,13 +145,11 @@ func (d *desk) correctedReports() (all []Incident) {
 
 // mistakeIn returns the origin of a coordinator's correction that has not been undone by reopening the incident.
 func (d *desk) mistakeIn(events []*event) (origin string) {
-	coordinated := func(t core.Term) bool { return t.Roles.Has(core.RoleCoordinator) }
 	for _, e := range events {
-		by := d.sys.Persons[e.by]
 		switch {
 		case e.fields[fieldAct] == actReopen:
 			origin = ""
-		case e.isCorrection() && by != nil && slices.ContainsFunc(by.Terms, coordinated):
+		case e.isCorrection() && d.hasCoordinated(e.by):
 			origin = e.fields[fieldOrigin]
 		}
 	}

@@ -21,13 +21,17 @@ type matter struct {
 	party                  core.ID // the host or volunteer of the booking or pairing
 	room, booking, pairing core.ID
 	guests                 []core.ID
-	atRisk                 bool      // see [Report]
-	chosen                 []core.ID // see [Report.Readers]
+	atRisk                 bool // see [Report]
 }
 
 // isOnGuestsRecord reports whether it names a guest, and no booking or match.
 func (m *matter) isOnGuestsRecord() bool {
 	return m.about == core.SideGuest && m.booking.IsZero() && m.pairing.IsZero()
+}
+
+// isFromGuestsSide reports whether it is filed on a guest, but may really be about someone who hosts or helps her.
+func (m *matter) isFromGuestsSide() bool {
+	return m.about == core.SideGuest && m.booking.IsZero() && len(m.guests) > 0
 }
 
 // place returns the host or volunteer who is involved or, failing that, the room.
@@ -102,26 +106,13 @@ func (d *desk) matterOfPairing(o *core.Offer, p *core.Pairing, about core.Side) 
 		party: o.Facts.Volunteer, pairing: p.ID, guests: ids(p.Facts.Arrival),
 	}
 	if m.party == d.me.Person || about == core.SideGuest {
-		m.about, m.cover = core.SideGuest, cover{hidden: with(m.hidden, d.around(p.Facts.Arrival)...)}
+		m.about, m.cover = core.SideGuest, cover{hidden: with(m.hidden, d.around(p.Facts.Arrival, d.me.Person)...)}
 	}
 	return m
 }
 
 func (d *desk) matterOfGuest(a *core.Arrival) matter {
-	return matter{cover: cover{hidden: d.around(a.ID)}, org: a.Facts.Org, about: core.SideGuest, guests: ids(a.ID)}
-}
-
-// around returns everyone whom a report from a guest's side may be about: her hosts and volunteers, past and present.
-func (d *desk) around(guest core.ID) []core.ID {
-	people, err := guests.HostsOf(d.View, guest)
-	if d.found(err) {
-		for _, t := range d.ties(ids(guest)) {
-			if helped := !t.Agreement.IsZero() && t.Room.ID.IsZero(); (t.Hosted || helped) && t.Person != d.me.Person {
-				people = append(people, d.merges().Kept(t.Person))
-			}
-		}
-	}
-	return with(nil, ids(people...)...)
+	return matter{cover: cover{hidden: d.around(a.ID, d.me.Person)}, org: a.Facts.Org, about: core.SideGuest, guests: ids(a.ID)}
 }
 
 func (d *desk) pairing(id core.ID) (*core.Offer, *core.Pairing, error) {
@@ -189,8 +180,6 @@ type Report struct {
 	Text       string
 	// AtRisk says that the guest in Person is the one at risk, so the report gives no warning about placing them.
 	AtRisk bool
-	// Readers may read it, if the reporter's computer cannot be sure of anyone. It is otherwise ignored.
-	Readers []core.ID
 }
 
 // Decide implements [command.Command].
@@ -216,7 +205,7 @@ func (c Report) matter(d *desk) (matter, error) {
 		return m, core.Errorf(core.Invalid, "Only a guest can be marked as the person at risk. "+
 			"Choose the guest’s own record. If they are afraid of a host or volunteer, report that person instead.")
 	}
-	m.atRisk, m.chosen = c.AtRisk, c.Readers
+	m.atRisk = c.AtRisk
 	return m, nil
 }
 
@@ -276,9 +265,6 @@ func (d *desk) report(m matter, kind Kind, typed string) error {
 	if err != nil {
 		return err
 	}
-	if err := d.refuseUnread(&m); err != nil {
-		return err
-	}
 	d.openIncident(core.ID{}, m, m.content(kind, text))
 	return nil
 }
@@ -318,8 +304,7 @@ type Briefing struct {
 	Readers   string // who can read the report
 	Warning   string // if no coordinator, or nobody at all, can read it
 	Stops     string // what a safety incident does, if it would stop placements
-
-	Choices []Reader // for [Report.Readers], if the reporter must choose
+	Unread    bool   // nobody can read it yet
 
 	AsksAtRisk bool    // it is on a guest's own record, so it can have [Report.AtRisk]
 	Guest      core.ID // if it involves only one
@@ -339,10 +324,10 @@ func BriefingFor(v command.View, c Report) (Briefing, error) {
 		m.content(c.Kind, "") // names the room
 		b.About, _ = d.describeMatter(&m)
 		readers := "the coordinators and the recruitment leads"
-		switch able := d.readersFor(m.org, m.hidden); {
-		case len(able) == 0:
+		switch b.Unread = len(d.firstReaders(&m)) == 0; {
+		case b.Unread:
 			b.Warning = d.nobodyCanRead(&m)
-		case !slices.ContainsFunc(able, isCoordinator):
+		case !slices.ContainsFunc(d.readersFor(m.org, m.hidden), isCoordinator):
 			readers = "the recruitment leads"
 			b.Warning = "No coordinator can read this report. " + d.guardianAdvice(&m)
 			fallthrough
@@ -355,9 +340,6 @@ func BriefingFor(v command.View, c Report) (Briefing, error) {
 					b.Readers += " It is hidden from your colleague’s host."
 				}
 			}
-		}
-		if b.Choices = d.namedChoices(&m); len(b.Choices) > 0 {
-			b.Readers = "Only the people you choose can read this report. " + mustChoose
 		}
 		if d.mayStop(&m) {
 			b.Stops = fmt.Sprintf("A safety incident stops all placements with %s straight away. Settle will not tell them.", b.About)
@@ -388,9 +370,14 @@ func (d *desk) emergency(org string) string {
 		" Settle keeps a record, but does not replace your trust’s safeguarding procedure."
 }
 
+// nobodyCanRead does not say that anyone is involved, because that could tell a volunteer who the guest's host is.
 func (d *desk) nobodyCanRead(m *matter) string {
-	return "Nobody in Settle could read this report, because every lead and coordinator who would get it is involved. " +
-		d.guardianAdvice(m)
+	return "Nobody in Settle can read this report yet, because every lead and coordinator who would get it may be involved. " +
+		"Settle will keep it, and send it when someone can. " + d.whoToPhone(m)
+}
+
+func (d *desk) whoToPhone(m *matter) string {
+	return d.guardianAdvice(m) + " " + cmp.Or(d.safeguardingContact(m.org), "Your switchboard has their number.")
 }
 
 func (d *desk) guardianAdvice(m *matter) string {

@@ -88,9 +88,11 @@ func TestSomeoneIsWarnedIfNobodyCouldReadTheirReport(t *testing.T) {
 		expect.NoError(t, err)
 		return b.Warning
 	}
-	expect.Contains(t, warning(), "Nobody in Settle could read")
-	_, err := only.Try(safety.Answers{Booking: booking, From: core.SideHost, Safe: core.WishNo})
+	expect.Contains(t, warning(), "Nobody in Settle can read")
+	_, err := only.Try(safety.Answers{Booking: booking, From: core.SideHost, Safe: core.WishYes})
 	expect.Equal(t, core.CodeOf(err), core.Refused)
+	_, err = only.Try(safety.Answers{Booking: booking, From: core.SideHost, Safe: core.WishNo})
+	expect.NoError(t, err)
 	w.Join("New Lead", "RA2", core.RoleLead)
 	expect.Contains(t, warning(), "No coordinator can read")
 }

@@ -133,7 +133,7 @@ func TestAVolunteersReportIsHiddenFromTheGuestsHost(t *testing.T) {
 	expect.Equal(t, s.decryptsNotes(s.hana), false)
 }
 
-func TestAReportThatCannotBeSavedSaysWhy(t *testing.T) {
+func TestAReportThatCannotBeSavedOrReadSaysWhy(t *testing.T) {
 	s := newScheme(t, core.RoleCoordinator)
 	report := safety.Report{Booking: s.booking, Kind: safety.KindHome, Text: strings.Repeat("é", safety.MaxText+1)}
 	expect.Contains(t, s.refused(s.lea, report, core.Invalid), "4,000 characters or fewer, and you entered 4,001")
@@ -147,7 +147,9 @@ func TestAReportThatCannotBeSavedSaysWhy(t *testing.T) {
 	expect.Contains(t, briefing.Emergency, "call 999")
 	expect.Contains(t, briefing.Warning, "No coordinator can read this report. Speak to your Freedom to Speak Up guardian, Gita Guardian")
 	s.do(s.cora, members.ChangeRoles{Person: s.lea.Person, Org: "RA2", Roles: core.RoleVolunteer})
-	expect.Contains(t, s.refused(s.hana, report, core.Refused), "Gita Guardian")
+	expect.Contains(t, read(s, s.hana, safety.BriefingFor, report).Warning, "Gita Guardian")
+	s.do(s.hana, report)
+	expect.Contains(t, must(safety.Incidents(s.hana.View()))[0].Unread, "Nobody in Settle can read this report yet")
 }
 
 func TestAnOpenIncidentIsNotDeletedWithoutAWarning(t *testing.T) {

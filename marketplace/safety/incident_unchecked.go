@@ -1,7 +1,6 @@
 package safety
 
 import (
-	"cmp"
 	"slices"
 
 	"settle.example/settle/marketplace/core"
@@ -9,110 +8,97 @@ import (
 )
 
 // A volunteer's report may be about the guest's host, who may be a lead. A partial computer cannot tell which lead that
-// is, and a copied answer would name the guest's next host. So it seals the report only to readers who have never been a
-// host or volunteer. One of their computers then hides it from those around the guest, and copies it for the rest.
-
-// unsureOf returns the readers whom the actor's computer cannot rule out of a matter.
-func (d *desk) unsureOf(m *matter) (unsure []core.ID) {
-	if m.pairing.IsZero() || m.about != core.SideGuest || len(m.guests) == 0 {
-		return nil
-	}
-	lacks, err := guests.LacksPlanOf(d.View, m.guests[0])
-	if d.found(err) && lacks {
-		unsure, err = guests.LeadsWhoHaveBeen(d.View, core.RoleHost|core.RoleVolunteer)
-		d.found(err)
-	}
-	return unsure
-}
-
-func (d *desk) sureReaders(m *matter) []reader {
-	return d.readersFor(m.org, with(m.hidden, d.unsureOf(m)...))
-}
+// is. So it seals the report only to readers who have never been a host or volunteer, or else to those whom a lead's
+// computer has named (incident_leads.go). One of their computers then hides it from those around the guest, and copies it
+// for the rest.
 
 // firstReaders returns who a new report is sealed to.
 func (d *desk) firstReaders(m *matter) []reader {
-	if sure := d.sureReaders(m); len(sure) > 0 {
+	able := d.readersFor(m.org, m.hidden)
+	if m.pairing.IsZero() || !m.isFromGuestsSide() {
+		return able
+	}
+	lacksPlan, err := guests.LacksPlanOf(d.View, m.guests[0])
+	if !d.found(err) || !lacksPlan {
+		return able
+	}
+
+	for _, order := range d.ordersReceived().Orders[m.guests[0]] { // the store would leave them out of the seal
+		able = slices.DeleteFunc(able, func(r reader) bool { return order.Keeps(r.Actor) })
+	}
+	if sure := d.neverHelped(able); len(sure) > 0 {
 		return sure
 	}
-	return slices.DeleteFunc(d.readersFor(m.org, m.hidden), func(r reader) bool { return !slices.Contains(m.chosen, r.Person) })
+	return readersAmong(able, d.copiedLeads(m.pairing))
 }
 
-// choices returns the readers among whom the actor must choose, if none is sure to be safe.
-func (d *desk) choices(m *matter) []reader {
-	if len(d.sureReaders(m)) > 0 {
-		return nil
-	}
-	return d.readersFor(m.org, m.hidden)
+// neverHelped returns the readers who have never had the role of host or volunteer.
+func (d *desk) neverHelped(readers []reader) []reader {
+	type key struct{}
+	helpers := cached(d, key{}, func() []core.ID {
+		leads, err := guests.LeadsWhoHaveBeen(d.View, core.RoleHost|core.RoleVolunteer)
+		d.found(err)
+		return leads
+	})
+	return readersExcept(readers, helpers)
 }
 
-func (d *desk) namedChoices(m *matter) (all []Reader) {
-	for _, r := range d.choices(m) {
-		all = append(all, Reader{r.Person, d.personName(r.Person)})
-	}
-	slices.SortStableFunc(all, func(a, b Reader) int { return cmp.Compare(a.Name, b.Name) })
-	return all
+func readersAmong(readers []reader, people []core.ID) []reader {
+	return slices.DeleteFunc(slices.Clone(readers), func(r reader) bool { return !slices.Contains(people, r.Person) })
 }
 
-const mustChoose = "Every lead and coordinator who could read it is also a host or volunteer, so one of them may be involved."
-
-// refuseUnread refuses a report that nobody would get, or that a chosen reader would not.
-func (d *desk) refuseUnread(m *matter) error {
-	choices := d.choices(m)
-	isNoChoice := func(person core.ID) bool {
-		return !slices.ContainsFunc(choices, func(r reader) bool { return r.Person == person })
-	}
-	switch {
-	case len(choices) > 0 && len(m.chosen) == 0:
-		return core.Errorf(core.Invalid, "This has not been saved. %s Choose who can read it.", mustChoose).On("readers")
-	case len(choices) > 0 && slices.ContainsFunc(m.chosen, isNoChoice):
-		return core.Errorf(core.Invalid, "This has not been saved, because someone you chose cannot read reports about this guest. "+
-			"Only choose people from the list.").On("readers")
-	case len(d.firstReaders(m)) > 0:
-		return nil
-	}
-	return core.Errorf(core.Refused, "This has not been saved. %s", d.nobodyCanRead(m)).On("text")
+func readersExcept(readers []reader, people []core.ID) []reader {
+	return slices.DeleteFunc(slices.Clone(readers), func(r reader) bool { return slices.Contains(people, r.Person) })
 }
 
-// writeReport lists only the readers who get it, so that the others are seen to lack it.
+// writeReport drafts a report, whether or not anyone can read it.
 func (d *desk) writeReport(id core.ID, m *matter, content fields) {
 	t, until := &thread{id: id, topic: core.NoteIncident, org: m.org}, d.keptUntil(m.org)
-	if len(d.unsureOf(m)) == 0 {
+	fact := core.LeadsNoted{Topic: t.topic, Org: t.org, Thread: id, Until: until}
+	mayMissSomeone := d.index.IsPartial() && (m.isFromGuestsSide() || m.about == core.SideHost)
+	if mayMissSomeone {
+		content[fieldUnchecked] = "1"
+	}
+
+	switch readers := d.firstReaders(m); {
+	case len(readers) == 0: // see isHeld
+		d.write(fact, nil, nil, content)
+	case mayMissSomeone && !m.pairing.IsZero(): // it lists only the readers who get it, so that the others are seen to lack it
+		d.write(fact, readers, m.hidden, content)
+	default:
 		d.add(t, until, m.hidden, content)
-		return
 	}
-	content[fieldUnchecked] = "1"
-	for _, r := range d.choices(m) {
-		if !slices.Contains(m.chosen, r.Person) { // they must not get a copy either
-			m.hidden = with(m.hidden, r.Person)
-		}
-	}
-	content[fieldHidden] = idLines(m.hidden...)
-	d.write(core.LeadsNoted{Topic: t.topic, Org: t.org, Thread: id, Until: until}, d.firstReaders(m), m.hidden, content)
 }
 
-// isUnchecked reports whether no reader's computer has dealt with such a report yet.
+// isUnchecked reports whether a partial computer wrote a report, and no reader's computer has dealt with it yet.
 func (x *incident) isUnchecked() bool {
-	return x.read[0].number(fieldUnchecked) == 1 && len(x.guests) > 0 &&
+	return x.read[0].number(fieldUnchecked) == 1 &&
 		!slices.ContainsFunc(x.read, func(e *event) bool { return e.fields[fieldAct] == actHide })
 }
 
-// hiddenOnceChecked returns everyone who must not read an incident. It spares anyone whom the reporter chose.
-func (d *desk) hiddenOnceChecked(x *incident) []core.ID {
-	if !x.isUnchecked() {
-		return x.hidden
+// passOnIncidents deals with the incidents that have just changed, and those that some reader lacks.
+func (d *desk) passOnIncidents(changed []core.ID) {
+	for _, t := range d.threads(core.NoteIncident, core.ID{}) {
+		isDue := slices.Contains(changed, t.id) || d.anyLacking(t)
+		if !isDue || !d.actsFor(d.me, t.org) || isHeld(t.events[0]) {
+			continue
+		}
+		if x := d.decryptIncident(t); x != nil {
+			d.passOnIncident(x)
+		}
 	}
-	return with(x.hidden, slices.DeleteFunc(d.around(x.guests[0]), func(person core.ID) bool {
-		return slices.ContainsFunc(d.leadsAndCoordinators(), func(r reader) bool {
-			return r.Person == person && slices.ContainsFunc(r.devices, x.read[0].lists)
-		})
-	})...)
 }
 
-// passOnIncident records who an unchecked report is hidden from, and copies an incident for the readers who lack it.
+// passOnIncident records who else an incident is hidden from, and copies it for the readers who lack it.
 func (d *desk) passOnIncident(x *incident) {
-	hidden := d.hiddenOnceChecked(x)
-	if x.isUnchecked() {
-		d.add(x.thread, x.keptUntil(), hidden, fields{fieldAct: actHide, fieldHidden: idLines(hidden...)})
+	if slices.Contains(x.hidden, d.me.Person) {
+		if x.isUnchecked() { // the reporter's copy was out of date, and no other computer may be able to open it
+			d.copyForNewReaders(x.thread, x.read[:1], x.hidden)
+		}
+		return
 	}
-	d.copyForNewReaders(x.thread, x.read, hidden)
+	if x.isUnchecked() || x.unrecorded {
+		d.add(x.thread, x.keptUntil(), x.hidden, fields{fieldAct: actHide, fieldHidden: idLines(x.hidden...)})
+	}
+	d.copyForNewReaders(x.thread, x.read, x.hidden)
 }

@@ -115,7 +115,7 @@ func hostsKeptFrom(d core.Draft, index command.TieIndex) ([]KeptAwayOrder, error
 	ties, err := index.Ties([]core.ID{core.RecordOf(d.Subject, d.Fact)})
 	var hosts KeptAwayOrder
 	for _, t := range ties {
-		if t.Hosted && !t.Person.IsZero() {
+		if (t.Hosted || t.MovedIn) && !t.Person.IsZero() {
 			hosts.People = append(hosts.People, t.Person)
 		}
 	}

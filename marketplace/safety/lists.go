@@ -17,6 +17,7 @@ const (
 	ListPolicies  command.SafetyList = 101
 	ListUpdates   command.SafetyList = 102
 	ListMerges    command.SafetyList = 103 // of members
+	ListLeads     command.SafetyList = 104 // who can read a report about a match
 )
 
 // ListKeyOf returns where an entry is listed, if it is one of this package's.
@@ -28,6 +29,8 @@ func ListKeyOf(e *core.Entry) (command.SafetyKey, bool) {
 		return command.SafetyKey{List: ListApprovals, About: f.Person}, true
 	case *core.MemberMerged:
 		return command.SafetyKey{List: ListMerges, About: f.Person}, true
+	case *core.LeadsCopied:
+		return command.SafetyKey{List: ListLeads, About: f.Pairing}, true
 	case *core.ChecksSet:
 		return command.SafetyKey{List: ListPolicies}, true
 	case *core.DeviceUpdated, *core.DeviceReads:

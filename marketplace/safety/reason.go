@@ -112,7 +112,7 @@ func (d *desk) raiseFor(draft core.Draft) error {
 		}
 		m := matter{cover: d.coverOfRoom(r), org: r.Facts.HostOrg, about: core.SideHost, room: r.ID}
 		content := m.content(KindSafety, "The room was suspended because of a safety concern.")
-		d.add(&thread{topic: core.NoteIncident, org: m.org}, d.keptUntil(m.org), m.hidden, content)
+		d.writeReport(core.ID{}, &m, content)
 	case *core.ArrivalClosed:
 		a, err := d.Arrival(draft.Subject)
 		if err != nil {
@@ -143,12 +143,7 @@ func (d *desk) raiseForPairing(id core.ID, about core.Side, text string) error {
 	if err != nil {
 		return err
 	}
-	m := d.matterOfPairing(o, p, about)
-	if len(d.choices(&m)) > 0 {
-		return core.Errorf(core.Refused, "This has not been saved. Report the problem first, so that you can choose who reads it. "+
-			"Then give another reason here.").On("reason")
-	}
-	d.raise(m, originReason, text)
+	d.raise(d.matterOfPairing(o, p, about), originReason, text)
 	return nil
 }
 

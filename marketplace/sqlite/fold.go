@@ -282,6 +282,7 @@ func (t *tx) put(ctx context.Context, a *aggregate, f folded) error {
 	}
 	if f.offer != nil {
 		t.dutySources[dutyKey{recordTurn, a.subject}] = offerDuties{f.offer}
+		t.safety.NoteOffer(f.offer)
 	}
 	if person := f.member(); !person.IsZero() {
 		t.erasedDuties(ctx).people[person], t.mergedDuties()[person] = true, true

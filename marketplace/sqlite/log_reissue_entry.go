@@ -137,7 +137,7 @@ func needsNoReissue(fact core.Fact) bool {
 	case *core.SystemFounded, *core.MemberJoined, *core.KeeperBegan, *core.OfferBegan, *core.RingGranted, *core.LogHeld, *core.NodePlaced,
 		*core.MemberCalled, *core.NodeReady, *core.AddressCopied, *core.ContactShared, *core.DeviceUpdated,
 		*core.DeviceReads, *core.VersionSeen, *core.KeysPassed, *core.RentStated, *core.RentListed, *core.PlanCopied,
-		*core.EntriesSigned, *core.CopyDelivered:
+		*core.LeadsCopied, *core.EntriesSigned, *core.CopyDelivered:
 		return true
 	}
 	return false

@@ -171,6 +171,8 @@ func recordsNamed(fact core.Fact) []core.ID {
 		return []core.ID{f.Kept, f.Other}
 	case *core.ObjectionsAccepted:
 		return []core.ID{f.About}
+	case *core.LeadsCopied:
+		return []core.ID{f.Pairing}
 	case *core.PaymentSet:
 		return []core.ID{f.Booking}
 	case *core.NotMovedIn:

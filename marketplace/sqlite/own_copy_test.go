@@ -192,33 +192,6 @@ func TestAVolunteersReportReachesEveryLeadExceptTheGuestsHost(t *testing.T) {
 	}
 }
 
-func TestAVolunteerChoosesTheReadersIfEveryLeadHosts(t *testing.T) {
-	k := storetest.NewKeptAway(t, core.RoleHost|core.RoleLead)
-	for _, s := range []*sqlite.Store{k.Lead, k.Coordinator} {
-		me := storetest.Must(s.Me(t.Context()))
-		storetest.Do(t, k.Coordinator, members.ChangeRoles{Person: me.Person, Org: me.Org, Roles: me.Roles | core.RoleHost})
-	}
-	own, match := buddyOfHanasGuest(k)
-	report := safety.Report{Pairing: match, Kind: safety.KindSafety, Text: "She is afraid of her host."}
-	_, err := own.Do(t.Context(), report)
-	expect.Contains(t, core.Sentence(err), "Choose who can read it.")
-	_, err = own.Do(t.Context(), volunteers.NoteWishToMove{Pairing: match})
-	expect.Contains(t, core.Sentence(err), "Every lead who could read it is also a host")
-
-	choices := storetest.Must(safety.Read(t.Context(), own, safety.BriefingFor, report)).Choices
-	expect.Len(t, choices, 3)
-	report.Readers = []core.ID{k.Person(k.Lead), k.Person(k.NewHost)}
-	_, err = own.Do(t.Context(), report)
-	expect.Contains(t, core.Sentence(err), "Only choose people from the list.")
-
-	report.Readers = []core.ID{k.Person(k.Lead)}
-	storetest.Do(t, own, report)
-	sendOwnLog(k, own)
-	for s, want := range map[*sqlite.Store]bool{k.Lead: true, k.Hana: false, k.Coordinator: false} {
-		expect.Equal(t, canRead(t, s, report.Text), want)
-	}
-}
-
 func TestAHostsOrderKeepsAStoppedLeadFromHerMessages(t *testing.T) {
 	k := storetest.NewKeptAway(t, core.RoleHost|core.RoleLead)
 	k.NameHana(core.TeamLead)

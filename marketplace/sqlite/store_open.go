@@ -21,7 +21,7 @@ const (
 
 // rules is the version of the folds and projections. Raise it when either changes, at most once per release. A file
 // with another version is rebuilt when it is opened.
-const rules = 30
+const rules = 31
 
 // Open opens the system stored in dir. It fails with NotAMember if there is none, with Damaged if the file is corrupt,
 // with Locked if the key's passphrase is missing or wrong, and with Unavailable if the folder, the disk, the vault or a

@@ -141,7 +141,7 @@ func (p *incidentPage) statusCard() fyne.CanvasObject {
 	var sentence string
 	switch {
 	case x.ReporterOnly:
-		sentence = cmp.Or(x.Correction, "You can see your own report, but not the notes about it.")
+		sentence = cmp.Or(x.Correction, x.Unread, "You can see your own report, but not the notes about it.")
 	case !x.Open:
 		sentence = "It was closed on " + x.Closed.Date().Long() + "."
 		button(xwidget.Secondary, "Reopen incident", p.reopen)

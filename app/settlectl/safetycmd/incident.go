@@ -33,7 +33,6 @@ type incidentAddCmd struct {
 	Kind    safety.Kind `required:"" enum:"safety,behaviour,home,money,other" placeholder:"KIND" help:"The type of problem: safety, behaviour, home, money or other. If a lead or coordinator records a safety incident about a host or volunteer, placements with that person stop."`
 	About   string      `enum:",host,volunteer,guest" default:"" placeholder:"WHO" help:"Enter guest to record a problem that a host or volunteer has with their guest. Default: the host or volunteer, unless that is you."`
 	AtRisk  bool        `help:"The guest named with --person is the person at risk. Without this, Settle warns leads before they place the guest."`
-	Readers []string    `placeholder:"PERSON" help:"Who can read your report, separated by commas. Settle asks a volunteer for this if every lead and coordinator is also a host or volunteer. Otherwise it is ignored."`
 }
 
 var errAtRiskNeedsGuest = cli.UsageError{Err: errors.New("use --at-risk with --person, to name the guest who is at risk")}
@@ -59,9 +58,6 @@ func (c *incidentAddCmd) Run(e *cli.Env) error {
 		}
 		stops := c.Kind == safety.KindSafety && briefing.Stops != ""
 		sayBriefing(e, briefing, stops)
-		if len(briefing.Choices) > 0 && len(report.Readers) == 0 { // before they type the report
-			return askForReaders(e, briefing.Choices)
-		}
 		if c.About == "host" && c.Pairing != "" {
 			e.Warn("A report on a match cannot be filed on a host, so this one will be filed on " + briefing.About +
 				". Name the host in your description. A coordinator can then correct who it is about.")
@@ -83,17 +79,16 @@ func (c *incidentAddCmd) Run(e *cli.Env) error {
 		return e.Answer(struct {
 			Incident string `json:"incident"`
 			Stopped  bool   `json:"placements_stopped"`
-		}{id.String(), stops}, func(p *cli.Paper) {
-			p.Printf("%s  Your report about %s has been saved.\n", cli.ShortID(id), cli.OneLine(briefing.About))
+			Unread   bool   `json:"nobody_can_read,omitempty"`
+		}{id.String(), stops, briefing.Unread}, func(p *cli.Paper) {
+			p.Printf("%s  Your report about %s has been saved%s.\n", cli.ShortID(id), cli.OneLine(briefing.About),
+				cli.If(briefing.Unread, ", but nobody can read it yet"))
 		})
 	})
 }
 
 func (c *incidentAddCmd) report(e *cli.Env, s *sqlite.Store) (r safety.Report, err error) {
 	r = safety.Report{Kind: c.Kind, AboutGuest: c.About == "guest", AtRisk: c.AtRisk}
-	if r.Readers, err = cli.ResolveEach(s, c.Readers, e.Person); err != nil {
-		return r, err
-	}
 	switch {
 	case c.Booking != "":
 		r.Booking, err = e.Booking(s, c.Booking)
@@ -105,19 +100,9 @@ func (c *incidentAddCmd) report(e *cli.Env, s *sqlite.Store) (r safety.Report, e
 	return r, err
 }
 
-func askForReaders(e *cli.Env, choices []safety.Reader) error {
-	for _, r := range choices {
-		e.Say("    %s  %s", cli.ShortID(r.Person), cli.OneLine(r.Name))
-	}
-	return cli.UsageError{Err: errors.New("add --readers with the IDs of people in this list who are not involved")}
-}
-
-// sayBriefing says what someone must know before they type a report. If nobody can read it, the refusal says so instead.
+// sayBriefing says what someone must know before they type a report.
 func sayBriefing(e *cli.Env, b safety.Briefing, stops bool) {
-	e.Warn(b.Emergency)
-	if b.Readers != "" {
-		e.Warn(b.Readers, b.Warning, cli.If(stops && cli.AtTerminal(), b.Stops))
-	}
+	e.Warn(b.Emergency, b.Readers, b.Warning, cli.If(stops && cli.AtTerminal(), b.Stops))
 }
 
 type incidentOut struct {
@@ -282,6 +267,8 @@ func showIncident(p *cli.Paper, x *safety.Incident) {
 			cli.OneLine(r.Name), cli.ShellLine("incident share", cli.ShortID(x.ID), "--with", cli.ShortID(r.Person)))
 	}
 	switch {
+	case x.Unread != "":
+		p.Printf("\n%s\n", x.Unread)
 	case x.ReporterOnly:
 		p.Printf("\nOnly the people dealing with your report can see its notes and outcome.\n")
 	case !x.Stopped.IsZero():

@@ -1,6 +1,7 @@
 package forms
 
 import (
+	"cmp"
 	"strings"
 
 	"fyne.io/fyne/v2"
@@ -66,8 +67,8 @@ func IncidentRow(desk ui.Desk, x safety.Incident) fyne.CanvasObject {
 	if x.ReporterOnly {
 		report := xwidget.VBox(2, xwidget.NewText(xwidget.Strong, "Your report: "+x.Kind.Label()),
 			reportStart(desk, x.Text), xwidget.NewText(xwidget.Caption, x.Reported.String()))
-		if x.Correction != "" {
-			report.Add(paragraph(x.Correction))
+		if news := cmp.Or(x.Correction, x.Unread); news != "" {
+			report.Add(paragraph(news))
 		}
 		return xwidget.TopRow(look.Space16, xwidget.Grow(report), tag)
 	}

@@ -2,7 +2,6 @@ package forms
 
 import (
 	"reflect"
-	"slices"
 
 	"fyne.io/fyne/v2"
 
@@ -84,7 +83,6 @@ func reportForm(c safety.Report, b briefings, isStaff bool) ui.ActForm {
 	atRisk := xwidget.NewRadioGroup([]xwidget.Option{{Value: "yes", Label: "Yes"}, {Value: "no", Label: "No, or I am not sure"}}, nil)
 	atRiskField := xwidget.NewField("Is "+b.host.About+" the person at risk?",
 		"Unless you select Yes, Settle warns leads before they place this guest.", atRisk)
-	readersField, chosenReaders := askForReaders(b.guest.Choices)
 	aboutStranger := false
 	f.Command = func() command.Command {
 		if aboutStranger {
@@ -94,12 +92,15 @@ func reportForm(c safety.Report, b briefings, isStaff bool) ui.ActForm {
 			atRiskField.SetError("Select whether they are the person at risk.")
 		}
 		c.Kind, c.Text, c.AtRisk = safety.Kind(kind.Value()), text.Text(), atRisk.Value() == "yes"
-		c.Readers = chosenReaders()
 		return c
 	}
 	if !isStaff || c.Person.IsZero() && b.own() {
 		f.Verb = "Send report"
 		f.Toast = "Your report has been saved. If it is urgent, phone a recruitment lead as well."
+	}
+	if b.host.Unread && b.guest.Unread {
+		f.Verb = "Save report"
+		f.Toast = "Your report has been saved, but nobody can read it yet. Phone your trust’s safeguarding team."
 	}
 	if !c.Person.IsZero() {
 		f.Title += " involving " + b.host.About
@@ -114,28 +115,7 @@ func reportForm(c safety.Report, b briefings, isStaff bool) ui.ActForm {
 		f.Content = append(f.Content, atRiskField)
 	}
 	f.Content = append(f.Content, kindField, textField)
-	if len(b.guest.Choices) > 0 {
-		f.Content = append(f.Content, readersField)
-	}
 	return f
-}
-
-// askForReaders selects nobody, because any of them may be the guest's host.
-func askForReaders(choices []safety.Reader) (*xwidget.Field, func() []core.ID) {
-	var options []xwidget.Option
-	for _, r := range choices {
-		options = append(options, xwidget.Option{Value: r.Person.String(), Label: r.Name})
-	}
-	group := xwidget.NewCheckGroup(options, true, nil)
-	return xwidget.NewField("Who can read this report?", "Only select people who are not involved.", group).WithKey("readers"),
-		func() (chosen []core.ID) {
-			for _, r := range choices {
-				if slices.Contains(group.Values(), r.Person.String()) {
-					chosen = append(chosen, r.Person)
-				}
-			}
-			return chosen
-		}
 }
 
 // someoneElse files the report on the guest's own record, because she may be at risk somewhere other than this home.

@@ -1,7 +1,6 @@
 package forms_test
 
 import (
-	"context"
 	"strings"
 	"testing"
 
@@ -183,39 +182,20 @@ func TestAGuestWithABookingCanBeAtRiskElsewhere(t *testing.T) {
 	expect.Len(t, read(t, s.lead, safety.Stops), 0)
 }
 
-// partial is a computer that holds only its owner's records.
-type (
-	partial      struct{ safety.Source }
-	partialView  struct{ command.View }
-	partialIndex struct{ command.Index }
-)
-
-func (p partial) WithView(ctx context.Context, read func(command.View) error) error {
-	return p.Source.WithView(ctx, func(v command.View) error { return read(partialView{v}) })
-}
-
-func (v partialView) Unwrap() command.View { return v.View }
-func (v partialView) Index() command.Index { return partialIndex{v.View.Index()} }
-func (partialIndex) IsPartial() bool       { return true }
-
-func TestAVolunteerChoosesTheReadersIfEveryLeadHosts(t *testing.T) {
+func TestSomeoneIsToldBeforeTheyWriteIfNobodyCanReadTheirReport(t *testing.T) {
 	s := &confirmedStay{scheme: smallscheme.New(t)}
-	lead, vic := s.scheme.Join("Lea Lead", "RA2", core.RoleLead|core.RoleHost), s.scheme.Join("Vic Buddy", "RA2", core.RoleVolunteer)
+	vic := s.scheme.Join("Vic Buddy", "RA2", core.RoleVolunteer)
+	guest, founder := s.scheme.Guest("Ada", 35), s.scheme.Founder
+	me := storetest.Must(founder.Me(t.Context()))
+	s.scheme.Do(founder, members.ChangeRoles{Person: me.Person, Org: me.Org, Roles: me.Roles | core.RoleVolunteer})
+	mentor := s.scheme.Do(founder, volunteers.MakeOffer{Facts: core.OfferFacts{Kind: core.OfferMentor, Capacity: 1}}).Began[0]
+	s.scheme.Do(founder, volunteers.AskVolunteer{Offer: mentor, Arrival: guest})
 	offer := s.scheme.Do(vic, volunteers.MakeOffer{Facts: core.OfferFacts{Kind: core.OfferBuddy, Capacity: 1}}).Began[0]
-	match := s.scheme.Do(lead, volunteers.AskVolunteer{Offer: offer, Arrival: s.scheme.Guest("Ada", 35)}).Began[0]
-	s.scheme.Do(vic, volunteers.AcceptPairing{Pairing: match})
-	founder := storetest.Must(s.scheme.Founder.Me(t.Context()))
-	s.scheme.Do(s.scheme.Founder, members.ChangeRoles{Person: founder.Person, Org: founder.Org, Roles: founder.Roles | core.RoleHost})
+	match := s.scheme.Do(founder, volunteers.AskVolunteer{Offer: offer, Arrival: guest}).Began[0]
 	s.Desk = s.scheme.Desk(vic)
-	report := safety.Report{Pairing: match, Kind: safety.KindSafety, Text: "She is afraid of her host."}
 
-	forms.ReportProblem(s, vic, report, nil)
-	uitest.Lacks(t, s.dialog().Content, "Who can read this report?")
-
-	forms.ReportProblem(s, partial{vic}, report, nil)
-	uitest.Wants(t, s.dialog().Content, "Who can read this report?", "Only the people you choose", "Lea Lead")
-	expect.Len(t, uitest.Unlabelled(s.dialog().Content), 0)
-	input[*xwidget.CheckGroup](s, 0).SetValues(lead.Person.String())
+	forms.ReportProblem(s, vic, safety.Report{Pairing: match, Kind: safety.KindSafety, Text: "She is afraid of her mentor."}, nil)
+	uitest.Wants(t, s.dialog().Content, "Nobody in Settle can read this report yet", "safeguarding team")
 	s.submit()
-	expect.Equal(t, s.Done[0].(safety.Report).Readers, []core.ID{lead.Person})
+	expect.Len(t, s.Done, 1)
 }

@@ -10,8 +10,9 @@ const (
 	TraceWarning = "You cannot request a room for this guest, because someone who must be kept away from them could trace it. " +
 		"Arrange a bed by phone, then select “Mark as arranged”."
 	// TraceEnds says when that bed can be booked.
-	TraceEnds = "That person has a role that receives every booking, or is the guest’s pastoral contact. " +
-		"Once that has changed, book the stay from its first night so that the host is paid."
+	TraceEnds = "If that person is the guest’s pastoral contact, remove or replace the contact. " +
+		"If their role receives every booking, ask your Settle registrar (who manages access) to remove that role. " +
+		"Then book the stay from its first night so that the host is paid."
 )
 
 // TraceError is the cause of that refusal. Package safety adds the way to mark the bed, which this package cannot import.

@@ -29,6 +29,7 @@ const (
 
 	fieldBookings core.Field = 270 // see Email
 	fieldLeft     core.Field = 271 // see HasLeft
+	fieldBed      core.Field = 272 // see ToBook
 )
 
 type fields = map[core.Field]string

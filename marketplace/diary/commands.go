@@ -40,8 +40,9 @@ type Add struct {
 	quotes   string // see Quote
 	email    Email
 	guestOrg string
-	left     core.ID // see HasLeft
-	listed   string  // see FromList
+	left     core.ID   // see HasLeft
+	listed   string    // see FromList
+	bed      core.Date // see ToBook
 }
 
 // Decide implements [command.Command].
@@ -87,6 +88,9 @@ func (c Add) Decide(v command.View) ([]core.Draft, error) {
 		}
 		if !c.left.IsZero() {
 			content[fieldLeft] = c.left.String()
+		}
+		if !c.bed.IsZero() {
+			content[fieldBed] = c.bed.String()
 		}
 		if c.listed != "" {
 			content[fieldListed] = c.listed

@@ -14,12 +14,15 @@ func HasLeft(guest, booking core.ID, where string, today core.Date) Add {
 	return Add{About: guest, Text: "They said in a call that they no longer live " + where + ".", Due: today, left: booking}
 }
 
-// isRecorded reports whether a thread is such a reminder, or one [FromList], and the records now agree with it.
+// isRecorded reports whether a thread is such a reminder, or one [FromList] or [ToBook], and the records now agree with it.
 // A later leaving date does not.
 func (d *desk) isRecorded(t *thread) bool {
 	if t.Fields[fieldListed] != "" {
 		guest := d.subject(t.about).guest
 		return guest != nil && (guest.Closed || guest.LastClosed > t.Clock)
+	}
+	if t.Fields[fieldBed] != "" {
+		return !d.awaitsBooking(t)
 	}
 	booking := t.id(fieldLeft)
 	if booking.IsZero() {

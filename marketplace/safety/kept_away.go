@@ -259,21 +259,15 @@ func (d *desk) addToStop(s *stop, content fields) {
 func ResumeWarning(v command.View, subject core.ID) (string, error) {
 	return withDesk(v, func(d *desk) (string, error) {
 		var guests []core.ID
-		unbooked := ""
 		for _, s := range d.stops().about(subject) {
 			for _, a := range d.currentGuests(s, nil) {
 				guests = with(guests, a.ID)
-				if slices.ContainsFunc(a.Arranged, func(x core.Arrangement) bool {
-					return x.Gap == core.GapBed && x.Days.To > s.since.Date()
-				}) {
-					unbooked = " A bed is still only marked as arranged. If it is a room in Settle, its host is not paid until it is booked."
-				}
 			}
 		}
 		if len(guests) == 0 {
 			return "", nil
 		}
-		return "Resuming ends the protection of " + plural.Of(len(guests), "guest") + ". Speak to their leads first." + unbooked, nil
+		return "Resuming ends the protection of " + plural.Of(len(guests), "guest") + ". Speak to their leads first.", nil
 	})
 }
 

@@ -36,10 +36,21 @@ func (d *desk) coversContact(s *stop, guest core.ID) bool {
 	return d.found(err) && slices.Contains(s.hidden, a.Pastoral())
 }
 
-// offerToArrange adds the way to house the guest, if a request was refused because it could be traced.
-func offerToArrange(err error) {
+// offerWayRoundTrace adds the way to house the guest, if a request was refused because it could be traced.
+func offerWayRoundTrace(v command.View, err error) {
 	refusal, _ := errors.AsType[*core.Error](err)
-	if x, traced := errors.AsType[bookings.TraceError](err); traced {
-		refusal.Advice = &command.Way{Label: "Mark as arranged", Do: arrivals.Arrange{Arrival: x.Guest, Gap: core.GapBed, Nights: x.Nights}}
+	x, traced := errors.AsType[bookings.TraceError](err)
+	if !traced {
+		return
+	}
+	refusal.Advice = &command.Way{Label: "Mark as arranged", Do: arrivals.Arrange{Arrival: x.Guest, Gap: core.GapBed, Nights: x.Nights}}
+
+	onlyByContact, err := withDesk(v, func(d *desk) (bool, error) {
+		return !slices.ContainsFunc(d.stops().all, func(s *stop) bool { return s.guests[x.Guest] != nil && d.getsEveryRecord(s) }), nil
+	})
+	if onlyByContact && err == nil { // otherwise the bed can still be marked as arranged
+		refusal.Message = "You cannot request a room for this guest yet. Their pastoral contact must be kept away from them, " +
+			"and could trace the booking. Remove or replace the contact, then request the room again."
+		refusal.Advice = &command.Way{Label: "Change pastoral contact", Do: arrivals.NameTeam{Arrival: x.Guest, Role: core.TeamPastoral}}
 	}
 }

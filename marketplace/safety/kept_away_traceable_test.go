@@ -2,6 +2,7 @@ package safety_test
 
 import (
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -187,8 +188,8 @@ func TestARequestIsOnlyRefusedIfAStoppedPersonWouldReceiveIt(t *testing.T) {
 				w.move()
 				return
 			}
-			w.refused(w.lea, w.request(), core.Refused, "Mark as arranged")
-			w.refused(w.lea, bookings.DraftBooking{Room: w.noras, Arrivals: []core.ID{w.ada}, Dates: w.rest()}, core.Refused, "Mark as arranged")
+			w.refused(w.lea, w.request(), core.Refused, "could trace")
+			w.refused(w.lea, bookings.DraftBooking{Room: w.noras, Arrivals: []core.ID{w.ada}, Dates: w.rest()}, core.Refused, "could trace")
 			w.book(w.lea, w.noras, w.addGuest("Bea"), w.rest())
 		})
 	}
@@ -206,6 +207,34 @@ func TestAComputerThatTheyAddedInALeadsNameCountsAsTheirs(t *testing.T) {
 	w.move()
 }
 
+func (w *world) remindersToBook(c *computer) (count int) {
+	for _, task := range must(c.Today(w.T.Context())).Tasks {
+		if strings.Contains(task.Title+task.Detail, "so that its host is paid") {
+			count++
+		}
+	}
+	return count
+}
+
+func TestRemovingAStoppedPastoralContactLetsARoomBeRequested(t *testing.T) {
+	t.Parallel()
+	w := newWorld(t)
+	pat := w.add("Pat", core.RoleVolunteer) // she has no computer
+	w.Do(w.lea, arrivals.NameTeam{Arrival: w.ada, Role: core.TeamPastoral, Person: pat})
+	w.Do(w.lea, safety.StopPlacements{Subject: pat})
+	_, err := w.lea.Do(t.Context(), w.request())
+	expect.Contains(t, core.Sentence(err), "Remove or replace the contact")
+	w.Do(w.lea, command.WayIn(err).Do)
+	w.move()
+}
+
+func TestAnOrdinaryArrangedBedNeedsNoReminder(t *testing.T) {
+	t.Parallel()
+	w := newWorld(t)
+	w.Do(w.lea, arrivals.Arrange{Arrival: w.ada, Gap: core.GapBed, Nights: w.nights})
+	expect.Equal(t, w.remindersToBook(w.lea), 0)
+}
+
 // Ada moves on 29 January, and the bed is booked on 1 February.
 func TestTheHostOfAnArrangedBedIsPaidOnceItIsBooked(t *testing.T) {
 	w := withHana(t, core.RoleHost|core.RoleLead)
@@ -216,13 +245,17 @@ func TestTheHostOfAnArrangedBedIsPaidOnceItIsBooked(t *testing.T) {
 	_, err := w.lea.Do(t.Context(), request)
 	w.Do(w.lea, command.WayIn(err).Do)
 	expect.Len(t, must(w.lea.ArrivalDetail(t.Context(), w.ada)).Tasks, 0, "she has a bed")
-	expect.Contains(t, must(safety.Read(t.Context(), w.cora, safety.ResumeWarning, w.hana.Person)), "not paid until it is booked")
+	w.Do(w.lea, arrivals.Arrange{Arrival: w.ada, Gap: core.GapBed, Nights: request.Dates, Address: "4 Invented Road"})
+	expect.Equal(t, w.remindersToBook(w.lea), 1)
+	expect.Equal(t, w.remindersToBook(w.hana), 0)
 
 	w.wait(3)
 	book := bookings.BookCurrentStay{Room: w.noras, Arrivals: request.Arrivals, Nights: request.Dates, LivesThere: true}
 	w.refused(w.lea, book, core.Refused, "Mark as arranged")
-	w.remove()
+	w.Do(w.cora, members.ChangeRoles{Person: w.hana.Person, Org: "RA2", Roles: core.RoleHost, AtOnce: true})
+	expect.Equal(t, w.remindersToBook(w.lea), 1)
 	id := w.Do(w.lea, book).Began[0]
+	expect.Equal(t, w.remindersToBook(w.lea), 0)
 	expect.Len(t, must(w.lea.ArrivalDetail(t.Context(), w.ada)).Tasks, 0, "the booking replaces the arrangement")
 	w.wait(30)
 	w.Do(w.lea, bookings.MarkLeft{Booking: id, On: w.nights.To})

@@ -18,9 +18,12 @@ type guarded struct{ command.Command }
 
 func (c guarded) Decide(v command.View) ([]core.Draft, error) {
 	drafts, err := c.Command.Decide(v)
-	offerToArrange(err)
+	offerWayRoundTrace(v, err)
 	if err == nil {
 		err = refuseUnsafe(v, drafts)
+	}
+	if err == nil {
+		drafts, err = withRemindersToBook(v, drafts)
 	}
 	left, _ := c.Command.(bookings.MarkLeft)
 	if correction, ok := c.Command.(bookings.CorrectBooking); ok {

@@ -39,7 +39,8 @@ func (d *desk) sendOrder(index command.TieIndex, s *stop, guest core.ID) (receip
 		fieldComputers: deviceLines(o.Computers), fieldSeen: o.Seen.String(), fieldSince: digits(uint64(o.Since)),
 	}
 	lacking := func(changed bool) []core.DeviceID {
-		return slices.DeleteFunc(o.NeededBy(d.sys, d.today, ties, changed), func(id core.DeviceID) bool {
+		needed := with(o.NeededBy(d.sys, d.today, ties, changed), d.sparedComputers(s, ties)...)
+		return slices.DeleteFunc(needed, func(id core.DeviceID) bool {
 			return slices.Contains(s.sent, d.receipt(id, guest, content))
 		})
 	}

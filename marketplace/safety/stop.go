@@ -96,6 +96,9 @@ func (d *desk) readStop(t *thread) *stop {
 		}
 		s.read = append(s.read, x)
 		s.merge(x.fields)
+		if d.hasCoordinated(x.by) {
+			s.spare(x.fields, x.clock.Instant())
+		}
 		s.readGuests(x.fields)
 		s.namesake = s.namesake || x.fields[fieldOrigin] == originNamesake
 		if at := x.clock.Instant(); s.since.IsZero() || at < s.since {
@@ -115,6 +118,8 @@ type Stop struct {
 	ByName       string
 	MayResume    bool
 	Namesake     bool // Settle stopped them, because they signed up with the name of someone who is stopped
+
+	Neighbours []Neighbour // for a coordinator
 }
 
 // Subject returns the person or the room.
@@ -126,7 +131,9 @@ func Stops(v command.View) ([]Stop, error) {
 	return withDesk(v, func(d *desk) (all []Stop, _ error) {
 		for _, s := range d.stops().all {
 			if !slices.ContainsFunc(all, func(other Stop) bool { return other.Subject() == s.subject() }) {
-				all = append(all, d.describeStop(s))
+				described := d.describeStop(s)
+				described.Neighbours = d.neighboursOf(s.subject())
+				all = append(all, described)
 			}
 		}
 		return all, nil
@@ -205,6 +212,7 @@ func (d *desk) stop(id core.ID, target cover) {
 }
 
 // ResumePlacements ends the stops on a person or room that this computer knows of. Only a coordinator may do it.
+// For a [Neighbour], it only takes that home out of the stops.
 type ResumePlacements struct {
 	Subject core.ID
 	Note    string // only coordinators can read it
@@ -219,28 +227,35 @@ func (c ResumePlacements) Decide(v command.View) ([]core.Draft, error) {
 			subject = r.HostPerson()
 			stops = d.stops().about(subject)
 		}
+		nextDoor := d.roomsCoveredByOthers(c.Subject)
 		switch {
 		case !d.isCoordinator():
 			return core.Errorf(core.NotAllowed, "Only a coordinator can resume placements. %s", d.askCoordinator())
 		case d.merges().Kept(subject) == d.me.Person: // whether or not they are stopped
 			return core.Errorf(core.NotAllowed, "You cannot resume placements with yourself. "+
 				"Only another coordinator can do this.")
-		case len(stops) == 0:
+		case len(stops) == 0 && len(nextDoor) == 0:
 			return notStopped()
 		}
 		note, err := checkText("note on why placements can resume", c.Note)
 		if err != nil {
 			return err
 		}
-		coordinators := slices.DeleteFunc(d.readersFor("", nil), func(r reader) bool { return !isCoordinator(r) })
+		if len(stops) == 0 {
+			return d.spareNeighbour(nextDoor, note)
+		}
 		for _, s := range stops {
-			fact := core.LeadsNoted{
-				Topic: core.NoteStop, Thread: s.id, Open: core.SwitchOff, Until: d.keptUntil(d.me.Org),
-			}
-			d.write(fact, coordinators, s.hidden, fields{fieldAct: actResume, fieldPerson: idLines(s.subject()), fieldText: note})
+			d.noteResumed(s, core.SwitchOff, s.subject(), note)
 		}
 		return nil
 	})
+}
+
+// noteResumed drafts a coordinator's reason, which only coordinators can read.
+func (d *desk) noteResumed(s *stop, open core.Switch, subject core.ID, note string) {
+	coordinators := slices.DeleteFunc(d.readersFor("", nil), func(r reader) bool { return !isCoordinator(r) })
+	fact := core.LeadsNoted{Topic: core.NoteStop, Thread: s.id, Open: open, Until: d.keptUntil(d.me.Org)}
+	d.write(fact, coordinators, s.hidden, fields{fieldAct: actResume, fieldPerson: idLines(subject), fieldText: note})
 }
 
 func notStopped() error {
@@ -262,7 +277,7 @@ func Resumptions(v command.View) ([]Resumption, error) {
 			return nil, nil
 		}
 		for _, e := range slices.Backward(d.listed(ListStops, core.ID{})) {
-			if factOf(e).Open != core.SwitchOff {
+			if factOf(e).Open != core.SwitchOff && factOf(e).Until.IsZero() { // a neighbour's does not end the stop, but has a date
 				continue
 			}
 			f := d.open(e.Ref)

@@ -10,7 +10,8 @@ import (
 	"settle.example/settle/marketplace/rooms"
 )
 
-// cover is what a stop applies to. It only grows: each computer adds the addresses that it alone can read.
+// cover is what a stop applies to. Each computer adds the addresses that it alone can read, and only a coordinator
+// takes a home out (stop_neighbour.go).
 type cover struct {
 	person              core.ID
 	duplicates          []core.ID // the person's merged records; never stored
@@ -18,6 +19,9 @@ type cover struct {
 	rooms, homes        []core.ID
 	addresses, outcodes []string
 	hidden              []core.ID // the person, and the other hosts who live there
+
+	sparedHomes map[core.ID]core.Instant // when each was taken out
+	sparedHosts []core.ID
 }
 
 func (c *cover) fields() fields {
@@ -112,7 +116,14 @@ func (d *desk) takeIn(c *cover, r command.RoomPlace) {
 		return
 	}
 	address := d.addressOf(r)
-	if !covered && !slices.ContainsFunc(c.addresses, func(known string) bool { return matches(known, address, rooms.MayBeSameAddress) }) {
+	isSame := rooms.MayBeSameAddress
+	if spared, isSpared := c.sparedHomes[r.Home]; isSpared && !covered { // a coordinator has answered the doubt
+		if !d.homeChangedSince(r.Home, spared) {
+			return
+		}
+		isSame = rooms.IsSameAddress
+	}
+	if !covered && !slices.ContainsFunc(c.addresses, func(known string) bool { return matches(known, address, isSame) }) {
 		return
 	}
 	c.homes, c.hidden = with(c.homes, r.Home), with(c.hidden, r.Host)

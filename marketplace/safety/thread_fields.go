@@ -49,6 +49,11 @@ const (
 	fieldUnchecked core.Field = 166 // 1 if the writer's computer could not tell who else is around the guest
 	fieldSince     core.Field = 167 // of an order: when the stop was made
 
+	// What a coordinator has taken out of a stop, a line each.
+	fieldSparedHomes     core.Field = 171
+	fieldSparedHosts     core.Field = 172
+	fieldSparedAddresses core.Field = 173
+
 	fieldChecks core.Field = 170 // a line each
 
 	fieldReason core.Field = 175 // a private reason, beside its plain code in the same entry

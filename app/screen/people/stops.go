@@ -81,6 +81,10 @@ func (s *screen) stopRow(stop *safety.Stop) fyne.CanvasObject {
 	if !stop.MayResume {
 		return words
 	}
+	for _, n := range stop.Neighbours {
+		spare := ui.CompactButton(xwidget.Quiet, "Resume this room", func() { askResume(s.desk, s.data, n.Room, n.Name) })
+		words.Add(xwidget.Row(look.Space16, xwidget.Grow(xwidget.NewText(xwidget.Body, n.Why(stop.Name)+" Only resume it if it is another home.")), spare))
+	}
 	acts := xwidget.VBox(2, ui.CompactButton(xwidget.Secondary, "Resume placements", func() { askResume(s.desk, s.data, subject, stop.Name) }))
 	if i := slices.IndexFunc(s.safety.incidents, func(x safety.Incident) bool { return x.Stopped == subject }); i >= 0 {
 		to := ui.ToID(ui.PageIncident, s.safety.incidents[i].ID)

@@ -13,7 +13,7 @@ import (
 // PlacementsCmd groups the commands for stops.
 type PlacementsCmd struct {
 	Stop    placementsStopCmd    `cmd:"" help:"Stop all placements with a host or volunteer, for every trust. Settle does not tell them or cancel anything."`
-	Resume  placementsResumeCmd  `cmd:"" help:"Resume placements. Only coordinators can do this. Type a note when asked, or send it to standard input."`
+	Resume  placementsResumeCmd  `cmd:"" help:"Resume placements, or take a neighbour’s room out of a stop. Only coordinators can do this. Type a note when asked, or send it to standard input."`
 	Stopped placementsStoppedCmd `cmd:"" help:"List the people and rooms whose placements are stopped."`
 	Resumed placementsResumedCmd `cmd:"" help:"List the stops that have ended, with their notes. Only coordinators can see these."`
 
@@ -29,7 +29,8 @@ func (a subjectArg) subject(e *cli.Env, s *sqlite.Store) (core.ID, error) {
 	return cli.PickAny(s, "a person or room", a.Person, e.Person, e.Room)
 }
 
-// stopOn returns the stop on a person, on a room, or on the room's host. It is zero if the user knows of none.
+// stopOn returns the stop on a person, on a room, or on the room's host. For a neighbour, it has their room's ID and name.
+// It is zero if the user knows of none.
 func stopOn(v command.View, subject core.ID) (safety.Stop, error) {
 	all, err := safety.Stops(v)
 	candidates := []core.ID{subject}
@@ -39,6 +40,14 @@ func stopOn(v command.View, subject core.ID) (safety.Stop, error) {
 	for _, id := range candidates {
 		if i := slices.IndexFunc(all, func(s safety.Stop) bool { return s.Subject() == id }); i >= 0 {
 			return all[i], err
+		}
+	}
+	for _, stop := range all {
+		for _, n := range stop.Neighbours {
+			if n.Room == subject || n.Host == subject {
+				stop.Person, stop.Room, stop.Name = core.ID{}, n.Room, n.Name
+				return stop, err
+			}
 		}
 	}
 	return safety.Stop{}, err
@@ -168,6 +177,11 @@ func (placementsStoppedCmd) Run(e *cli.Env) error {
 				p.Printf("There are no stopped placements to show.\n")
 			default:
 				cli.Table(p, "ID|PERSON OR ROOM|SINCE|STOPPED BY", rows)
+			}
+			for _, stop := range all {
+				for _, n := range stop.Neighbours {
+					p.Printf("\n%s If it is another home, run: %s\n", cli.OneLine(n.Why(stop.Name)), cli.ShellLine("placements resume", cli.ShortID(n.Room)))
+				}
 			}
 		})
 	})

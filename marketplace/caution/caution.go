@@ -77,9 +77,9 @@ func ruleFor(cmd command.Command) rule {
 	case bookings.AnswerChange:
 		return func(c *checker, _ []core.Draft) error { return c.answering(cmd) }
 	case rooms.ListRoom:
-		return func(c *checker, drafts []core.Draft) error { return c.listingAgain(cmd.For, drafts) }
+		return func(c *checker, _ []core.Draft) error { return c.listingAgain(cmd) }
 	case offering.Offer:
-		return func(c *checker, drafts []core.Draft) error { return c.listingAgain(core.ID{}, drafts) }
+		return func(c *checker, _ []core.Draft) error { return c.offeringAgain(cmd) }
 	case NewListing:
 		return ruleFor(cmd.Listing())
 	case giveaway.Remove:
@@ -144,6 +144,8 @@ func Before(v command.View, cmd command.Command) (_ List, refusal error) {
 func draftsOf(v command.View, cmd command.Command) ([]core.Draft, error) {
 	switch cmd.(type) {
 	case bookings.CallHosts, match.AskInTurn, bookings.AcceptBooking:
+		return nil, nil
+	case NewListing, offering.Offer: // their steps refer to new records, which have no IDs until they are saved
 		return nil, nil
 	}
 	return cmd.Decide(v)

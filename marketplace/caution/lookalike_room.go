@@ -1,11 +1,14 @@
 package caution
 
 import (
+	"cmp"
 	"slices"
+	"strings"
 
 	"settle.example/settle/internal/written"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/rooms"
+	"settle.example/settle/marketplace/rooms/offering"
 )
 
 // NewListing is a command that lists a room along with other things, such as its photos.
@@ -38,18 +41,25 @@ func (c *checker) lookalikes(r *core.Room, title string) (all []*core.Room, _ er
 	return all, err
 }
 
-// listingAgain asks before a host gets a second listing with the same title. A zero host is the user.
-func (c *checker) listingAgain(host core.ID, drafts []core.Draft) error {
-	listed, d := drafted[*core.RoomListed](drafts)
-	if listed == nil {
-		return nil
-	}
-	title := d.Private.Text[core.FieldTitle]
-	others, err := c.lookalikes(&core.Room{Facts: listed.Facts, Owner: host}, title)
+// listingAgain asks before a host gets a second listing with the same title.
+func (c *checker) listingAgain(cmd rooms.ListRoom) error {
+	r := &core.Room{Facts: cmd.Facts, Owner: cmp.Or(cmd.For, c.Actor().Person)}
+	r.Facts.Outcode = strings.ToUpper(strings.TrimSpace(r.Facts.Outcode))
+	title := strings.TrimSpace(cmd.Words.Title)
+	others, err := c.lookalikes(r, title)
 	if slices.ContainsFunc(others, func(r *core.Room) bool { return r.State != core.RoomRetired }) {
 		c.ask(AnotherRoom, "There is already a listing for “"+title+"” with the same host. A bed that is listed twice can be booked twice.")
 	}
 	return err
+}
+
+func (c *checker) offeringAgain(offer offering.Offer) error {
+	ref, err := c.Index().Reference()
+	if err != nil {
+		return err
+	}
+	outcode, _, _ := written.Postcode(offer.Postcode)
+	return c.listingAgain(rooms.ListRoom{Facts: core.RoomFacts{Outcode: outcode}, Words: rooms.RoomWords{Title: offer.Title(ref)}})
 }
 
 // bookedInLookalike covers a bed that was listed on 2 computers, where nobody could be asked. The host may have 2 rooms.

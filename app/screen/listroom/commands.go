@@ -56,7 +56,12 @@ func (a *answers) newHome() *rooms.AddHome {
 }
 
 // Listing lets the shell ask for the room's cautions.
-func (l newRoom) Listing() rooms.ListRoom { return l.room }
+func (l newRoom) Listing() rooms.ListRoom {
+	if l.awaited != nil { // the room is not the user's own, and its host has no others
+		return rooms.ListRoom{}
+	}
+	return l.room
+}
 
 // Decide implements [command.Command].
 func (l newRoom) Decide(v command.View) ([]core.Draft, error) {

@@ -71,6 +71,17 @@ var valueRules = []valueRule{
 		`(?i:\b(?:nationality|citizenship|religion|ethnicity|ethnic (?:group|origin)|(?:country|place) of birth)) ?[:=] *(\pL+(?:[ -]\p{Lu}\pL+)?)`)},
 }
 
+// tellingWords has the last word of each phrase in valueRules, so that an ordinary note is not searched for them all.
+var tellingWords = sync.OnceValue(func() map[string]bool {
+	words := map[string]bool{}
+	for _, rule := range valueRules {
+		for phrase := range strings.SplitSeq(string(rule.words), ",") {
+			words[phrase[strings.LastIndex(phrase, " ")+1:]] = true
+		}
+	}
+	return words
+})
+
 // otherNumbers finds the numbers that are plainly something else, which a lead may need.
 var otherNumbers = lazily(`(?i)\+\d(?:[ ()-]{0,2}\d){7,13}\b|\b0[1-9]\d(?:[ )-]{0,2}\d){8}\b|` + // phone numbers
 	`[\w.+-]+@\S+|\b(?:https?://|www\.)\S+|\b\d{1,5}\.\d{7,}|` +
@@ -113,8 +124,12 @@ func find(subject, text string) (found []span) {
 		return nil
 	}
 	words := wordsOf(subject + " " + text)
+	isTelling := slices.ContainsFunc(strings.Fields(words), func(word string) bool { return tellingWords()[word] })
 	for _, rule := range valueRules {
-		if digits >= rule.digits && (rule.words == "" || rule.words.in(words)) {
+		if digits < rule.digits {
+			continue
+		}
+		if rule.words == "" || isTelling && rule.words.in(words) {
 			found = append(found, rule.find(text)...)
 		}
 	}

@@ -3,7 +3,7 @@
 version: "2"
 
 run:
-  build-tags: [trials]
+  build-tags: [trials, x11] # with x11, GLFW is compiled as it is for the smoke test
 
 linters:
   default: none

@@ -3,10 +3,23 @@ package expect
 import (
 	"flag"
 	"os"
+	"runtime/debug"
+	"slices"
+	"strings"
 	"testing"
 
 	_ "pgregory.net/rapid" // defines the flags that init sets
 )
+
+// trials is read when a test starts. As a constant, it would make Go compile every test again for the tag.
+var trials = builtWith("trials")
+
+func builtWith(tag string) bool {
+	info, ok := debug.ReadBuildInfo()
+	return ok && slices.ContainsFunc(info.Settings, func(s debug.BuildSetting) bool {
+		return s.Key == "-tags" && slices.Contains(strings.Split(s.Value, ","), tag)
+	})
+}
 
 // Rounds returns how many random cases a test tries: n with the build tag "trials", and otherwise, or with -short, a tenth.
 func Rounds[N int | uint64](n N) N {

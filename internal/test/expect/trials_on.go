@@ -1,5 +1,0 @@
-//go:build trials
-
-package expect
-
-const trials = true

@@ -156,7 +156,10 @@ func reopenGuest(f *core.StayImported, b *command.BatchView, guest core.ID) erro
 	if closed, err := closedByImport(b, a); !closed {
 		return err
 	}
-	return cmp.Or(b.Follow(guest), b.Decide(guests.ReopenArrival{Arrival: guest}))
+	if err := b.Follow(guest); err != nil {
+		return err
+	}
+	return b.Decide(guests.ReopenArrival{Arrival: guest})
 }
 
 // closedByImport reports whether a list of stays created the record closed, and nobody has closed it since.

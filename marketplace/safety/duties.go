@@ -80,7 +80,8 @@ func (d *desk) keepStops(changes *Changes, changed []core.ID) {
 		if isNew || wider.size() > s.size() {
 			wider = d.widened(wider)
 		}
-		if changes.Members || isNew {
+		wasCovered := slices.Contains(s.sparedHosts, d.me.Person) // so a new reader would not believe their copies
+		if (changes.Members || isNew) && !wasCovered {
 			d.copyForNewReaders(s.thread, s.read, wider.hidden)
 		}
 		if wider.size() > s.size() {

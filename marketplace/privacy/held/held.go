@@ -131,8 +131,7 @@ func (r *Record) report() report.Report {
 		"Your recruitment leads and the coordinators can see your details. " +
 			"Only your leads and the person who gives you pastoral support can see your personal answers and your private " +
 			"steps. Hosts and volunteers can see the details in the request sent to them.",
-		"You can ask your recruitment lead to correct or erase your details. " +
-			"This file does not include anything you sent to a Freedom to Speak Up guardian.",
+		"This file does not include anything you sent to a Freedom to Speak Up guardian.",
 		"This file does not include reports of incidents, or what hosts say about a stay. Your employer reviews these separately.",
 	}}
 	if r.byHost {

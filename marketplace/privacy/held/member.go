@@ -328,7 +328,13 @@ func (r *Record) memberNotes() []string {
 	notes := []string{
 		"Your employer uses Settle to find rooms and support for colleagues from overseas. " +
 			"Your details come from you or from your recruitment leads.",
-		"You can correct your details or ask a recruitment lead to correct them. A coordinator can erase them for you.",
+		"Your trust’s recruitment leads and the coordinators can see your contact details. " +
+			"Recruitment leads at every trust can see your name, and any room or help that you offer. " +
+			"If you accept a booking, your guest and their recruitment leads get your address and phone number. " +
+			"If you agree to help someone, they and their recruitment leads get your phone number.",
+		"Your details and listings are kept until they are erased. " +
+			"Messages, and the details that are copied into a booking or match, are kept for about a year. " +
+			"For a booking, that year starts when the stay ends. Dates and rents are kept permanently.",
 		"This file does not include your guests’ personal details, or anything sent to a Freedom to Speak Up guardian.",
 		"This file does not include reports of incidents, or what guests say about a stay. Your employer reviews these separately.",
 	}

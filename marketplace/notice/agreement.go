@@ -272,7 +272,8 @@ func (a *Agreement) Describe(v command.View) (err error) {
 		return err
 	}
 	sealed, err := room.Opened(v.Opened)
-	a.RoomTitle, a.Reference = cmp.Or(words[core.FieldTitle], "Room in "+room.Facts.Outcode), sealed[core.FieldReference]
+	a.RoomTitle = cmp.Or(giveaway.ReadableTitle(words[core.FieldTitle], room.Facts), "Room in "+room.Facts.Outcode)
+	a.Reference = sealed[core.FieldReference]
 	// An ID from an export is no help to a reader, and a private title would put the address on a call sheet.
 	if _, err := core.ParseID(a.Reference); err == nil || giveaway.InReference(sealed) {
 		a.Reference = ""

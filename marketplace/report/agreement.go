@@ -10,6 +10,7 @@ import (
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/nights"
 	"settle.example/settle/marketplace/rooms"
+	"settle.example/settle/marketplace/rooms/giveaway"
 )
 
 // Payment is what is recorded about paying for a stay.
@@ -64,7 +65,7 @@ func Agreement(b *bookings.BookingDetail, r *rooms.RoomDetail, pay Payment, syst
 				rooms.MoneyNote(&r.Room, b.Week, today).Text),
 			section("Ending the stay", "The host or the guest can end the stay early by giving "+shortBlank+
 				" days’ notice in writing. (Cross this out if you do not want to allow this.)", notice.Text, occupier.Text),
-			section("House rules", cmp.Or(r.Rules, "No house rules have been agreed.")),
+			section("House rules", cmp.Or(giveaway.Readable(r.Rules), "No house rules have been agreed.")),
 			section("Signatures", signatures...),
 		},
 	}

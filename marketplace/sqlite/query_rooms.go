@@ -223,7 +223,8 @@ func titleOf(title, outcode string) string {
 
 // roomName returns what the user calls a room. Hosts need not be told their own name.
 func (a *asking) roomName(ctx context.Context, title, outcode string, host core.ID) (string, error) {
-	if title = titleOf(title, outcode); host == a.me.Person {
+	title = giveaway.ReadableTitle(titleOf(title, outcode), core.RoomFacts{Outcode: outcode})
+	if host == a.me.Person {
 		return title, nil
 	}
 	name, err := a.person(ctx, host)

@@ -53,14 +53,29 @@ func (a *Agreement) firstNightDiffers() bool {
 	return was.Undecided && is.Kept || was.Kept && is.Undecided
 }
 
-// RentDiffers reports whether a host's nights, total or payers are not as they heard. Naming the first payer is no difference.
+// RentDiffers reports whether a host's nights, total or payers are not as they heard.
 func (a *Agreement) RentDiffers() bool {
 	was, is := a.Heard.Terms, a.Terms()
 	if was.Nights.To.IsZero() || is.Nights.To.IsZero() {
 		return false
 	}
 	was.Shares, is.Shares = cmp.Or(was.Expected, was.Shares), cmp.Or(is.Expected, is.Shares)
-	return was.Nights != is.Nights || was.Total != is.Total || was.Shares != is.Shares && was.Shares != Shares{}
+	return was.Nights != is.Nights || was.Total != is.Total || was.Shares != is.Shares && a.heardWhoPays()
+}
+
+// heardWhoPays counts hearing that nobody has recorded it. The host of an imported stay has heard nothing from Settle.
+func (a *Agreement) heardWhoPays() bool {
+	return a.Heard.Shares != Shares{} || a.Heard.Exact || a.LastTold().At > 0 || a.Delivery != nil
+}
+
+// hasFirstPayer reports whether PayerAt is when somebody first recorded who pays.
+func (a *Agreement) hasFirstPayer() bool {
+	return !a.PayerAt.IsZero() && a.Stay != nil && a.Stay.LackedPayerBefore(a.PayerAt)
+}
+
+// knowsFirstPayer reports whether the first payer is no news. An earlier version may have given it without recording the terms.
+func (a *Agreement) knowsFirstPayer() bool {
+	return a.hasFirstPayer() && !a.Heard.At.IsZero() && (!a.heardWhoPays() || a.Heard.Shares != Shares{} && !a.RentDiffers())
 }
 
 func (a *Agreement) guestsDiffer() bool {
@@ -84,6 +99,9 @@ func (a *Agreement) changesNothing(kind core.TaskKind, cause int64) bool {
 		heardEach := !slices.ContainsFunc(a.Heard.Guests, func(l Landing) bool { return l.At.IsZero() })
 		return (isSure || a.Moved > a.Heard.At) && heardEach && !a.guestsDiffer() && a.movedLanding(0).At.IsZero()
 	case kindGuests, kindPayer, kindCorrected:
+		if kind == kindPayer && a.knowsFirstPayer() {
+			return true
+		}
 		return isSure && a.Heard.Shares != Shares{} && a.Stay != nil && !a.RentDiffers() && !a.guestsDiffer()
 	}
 	return false
@@ -128,6 +146,8 @@ func (a *Agreement) lastDifference(now core.Instant) (n Notice, found bool) {
 	return n, false
 }
 
+var firstPayer = wording{"Who pays your rent", "We have now recorded who pays the rent for this booking."}
+
 // differenceWords opens a notice of kindTerms. The terms follow it in full.
 func (n *Notice) differenceWords() wording {
 	if n.Room.IsZero() {
@@ -142,6 +162,8 @@ func (n *Notice) differenceWords() wording {
 		w = wording{"Your total rent has changed", "We have recorded that the rent counts from " + is.Nights.From.Long() + "."}
 	case was.Nights != is.Nights:
 		w.opening = "The stay is now from " + withNights(is.Nights) + "."
+	case was.Total == is.Total && was.Shares == (Shares{}):
+		w = firstPayer
 	case was.Total == is.Total && n.Heard.OnlyNights:
 		w = wording{"Your booking has changed", thanksForAgreeing + " Please check who pays."}
 	case was.Total == is.Total:

@@ -54,6 +54,9 @@ func TestAHostHearsOfANewPayer(t *testing.T) {
 		})
 	}
 	p.Do(p.Lead, payment.SetDefault{Org: "RXX", Terms: core.PaymentTerms{Payer: core.PayerTrust}})
+	expect.Len(t, calls(), 1, "she accepted before anyone had recorded who pays")
+	expect.Contains(t, calls()[0].Pays, "pays you")
+	p.Do(p.Lead, bookings.RecordNotices{{Key: calls()[0].Key, Outcome: core.NoticePhoned}})
 	expect.Len(t, calls(), 0)
 	p.Do(p.Lead, payment.SetDefault{Org: "RXX", Terms: core.PaymentTerms{Payer: core.PayerTrust, Nights: 14}})
 	expect.Len(t, calls(), 1)

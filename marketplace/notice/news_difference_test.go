@@ -59,7 +59,7 @@ func TestThereIsNewsWhenTheTermsDifferFromThoseHeard(t *testing.T) {
 		"more nights":                       {[]edit{longer}, terms},
 		"only the total":                    {[]edit{func(a *notice.Agreement) { a.Heard.Total++ }}, terms},
 		"another payer":                     {[]edit{paidBy(core.PayerGuest, 0)}, terms},
-		"the first payer":                   {[]edit{noPayer}, ""},
+		"the first payer":                   {[]edit{noPayer}, terms},
 		"they heard no nights":              {[]edit{func(a *notice.Agreement) { a.Heard.Nights = core.Range{} }}, ""},
 		"a late arrival":                    {[]edit{stayed(2, 28)}, terms},
 		"an early departure":                {[]edit{stayed(0, 7)}, ""},

@@ -13,6 +13,7 @@ import (
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/payment"
+	"settle.example/settle/marketplace/rooms/giveaway"
 )
 
 // An email is not sealed, so this file uses only what every full computer can read, and an
@@ -93,6 +94,9 @@ func (n *Notice) wording() wording {
 	}
 	if n.Key.Kind == command.TaskAnswerChange {
 		w = wording{"Can we change your booking?", n.changeQuestion(n.yourGuests())}
+	}
+	if n.Key.Kind == kindPayer && n.hasFirstPayer() {
+		w = firstPayer
 	}
 	if n.asksForGroup() {
 		w = wording{"Can you help a group of colleagues?", "Can you help a group of colleagues? One answer covers the whole group."}
@@ -219,12 +223,16 @@ func (n *Notice) howToAnswer(how string, now core.Instant) string {
 	return how + " Please answer " + when
 }
 
+func (c *Chore) roomTitle() string {
+	return CleanText(giveaway.ReadableTitle(c.Title, core.RoomFacts{}))
+}
+
 func (c *Chore) rightToRent() string {
-	return fmt.Sprintf(`Please check your guest's right to rent before they move into "%s" on %s. Ask %s`, CleanText(c.Title), c.By.Long(), howToCheck)
+	return fmt.Sprintf(`Please check your guest's right to rent before they move into "%s" on %s. Ask %s`, c.roomTitle(), c.By.Long(), howToCheck)
 }
 
 func (c *Chore) paragraph() string {
-	title, by := `"`+CleanText(c.Title)+`"`, c.By.Long()
+	title, by := `"`+c.roomTitle()+`"`, c.By.Long()
 	switch c.Key.Kind {
 	case command.TaskReconfirm:
 		return fmt.Sprintf("Is your room %s still available? Please confirm before %s, or it will be hidden from searches.", title, by)

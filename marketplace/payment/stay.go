@@ -157,8 +157,17 @@ func (s *Stay) resolve() {
 	}
 }
 
-// PayerChanged returns when it last changed who pays the host, or zero. Naming the first payer is not a change.
+// PayerChanged returns when it last changed who pays the host, or when that was first recorded. It may be zero.
 func (s Stay) PayerChanged() core.Instant {
+	var named core.Instant
+	if e := s.lastChange(func(was, now Stay) bool { return was.lacksPayer() == now.lacksPayer() }); e != nil {
+		named = e.Clock.Instant()
+	}
+	return max(named, s.payerReplaced())
+}
+
+// payerReplaced leaves out the first payer, which a host's computer can work out for itself.
+func (s Stay) payerReplaced() core.Instant {
 	if stated := s.facts.Stated[s.Booking]; stated != nil {
 		return stated.PayerChanged
 	}
@@ -170,6 +179,11 @@ func (s Stay) PayerChanged() core.Instant {
 		return e.Clock.Instant()
 	}
 	return 0
+}
+
+// LackedPayerBefore reports whether nobody had said who pays for one of the guests, just before a time.
+func (s Stay) LackedPayerBefore(at core.Instant) bool {
+	return s.AsOf(core.LastClockOf(at - 1)).lacksPayer()
 }
 
 // LastChange returns the entry that last changed the terms or the deposit, or nil.

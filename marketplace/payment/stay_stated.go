@@ -12,7 +12,7 @@ import (
 
 // Stated returns what the stay's host must be told.
 func (s Stay) Stated() *core.RentStated {
-	stated, asBooked := &core.RentStated{Org: s.org, Booking: s.Booking, PayerChanged: s.PayerChanged()}, s.AsRecorded()
+	stated, asBooked := &core.RentStated{Org: s.org, Booking: s.Booking, PayerChanged: s.payerReplaced()}, s.AsRecorded()
 	for i, g := range s.guests {
 		earlier, booked := s.earlierOf(&g), asBooked.earlierOf(&asBooked.guests[i])
 		if earlier != (core.EarlierNights{Guest: g.id}) {

@@ -190,7 +190,7 @@ func TestAHostIsOnlyToldOfARealChangeOfPayer(t *testing.T) {
 		was, now core.PaymentTerms
 		changed  bool
 	}{
-		"the first payer":    {core.PaymentTerms{}, guest, false},
+		"the first payer":    {core.PaymentTerms{}, guest, true},
 		"another payer":      {trustPays(0), guest, true},
 		"only when they pay": {guest, core.PaymentTerms{Payer: core.PayerGuest, When: core.WeeklyInAdvance}, false},
 	} {

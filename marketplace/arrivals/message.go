@@ -42,7 +42,12 @@ var messageLabels = map[MessageTopic]string{
 }
 
 // Label returns the words that follow a name: "asked for a buddy".
-func (t MessageTopic) Label() string { return cmp.Or(messageLabels[t], "sent a message") }
+func (t MessageTopic) Label() string {
+	if with := t.HelpWith(); with != "" {
+		return "asked for help with " + with
+	}
+	return cmp.Or(messageLabels[t], "sent a message")
+}
 
 var helpAskedFor = map[MessageTopic]core.OfferKind{
 	MessageBuddy: core.OfferBuddy, MessageMentor: core.OfferMentor, MessageCoach: core.OfferCoach, MessageHome: core.OfferHousing,
@@ -50,6 +55,9 @@ var helpAskedFor = map[MessageTopic]core.OfferKind{
 
 // Help returns the kind of help that a message asks for, if any.
 func (t MessageTopic) Help() (core.OfferKind, bool) {
+	if h, ok := t.practical(); ok {
+		return h.kind, true
+	}
 	kind, ok := helpAskedFor[t]
 	return kind, ok
 }
@@ -182,7 +190,7 @@ func (c RecordMessage) Decide(v command.View) ([]core.Draft, error) {
 	switch {
 	case err != nil:
 		return nil, err
-	case messageLabels[c.Topic] == "" || !tick.Valid():
+	case messageLabels[c.Topic] == "" && c.Topic.HelpWith() == "", !tick.Valid():
 		return nil, core.Errorf(core.Invalid, "Settle does not know what this message is about. Read the email in your mailbox.")
 	case !takesCalls(a):
 		return nil, guests.RefuseClosed(v, a)

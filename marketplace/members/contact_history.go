@@ -59,6 +59,16 @@ func (h *ContactHistory) add(v command.View, e *core.Entry) error {
 	return err
 }
 
+// EveryContactOf returns each phone number and email address that a member has had, as far as this computer may read them.
+func EveryContactOf(v command.View, person core.ID) (all []string, _ error) {
+	_, err := ReplayContact(v, person, func(e *core.Entry) (bool, error) {
+		fields, err := openContact(v, person, e.Ref)
+		all = append(all, fields[core.FieldPhone], fields[core.FieldEmail])
+		return false, err
+	})
+	return all, err
+}
+
 // HasChanges reports whether any copy could be out of date.
 func (h ContactHistory) HasChanges() bool { return len(h.phones)+len(h.emails) > 0 }
 

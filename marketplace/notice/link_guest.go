@@ -21,7 +21,7 @@ func (l GuestLink) IsPrompt(line string) bool {
 }
 
 // GuestLinks is all of them.
-var GuestLinks = []GuestLink{
+var GuestLinks = append([]GuestLink{
 	{arrivals.MessageAgreed, "I agree to this room", ""},
 	{arrivals.MessageMove, "I would like another room", ""},
 	{arrivals.MessageFlight, "My flight has changed", "New flight number: \nLanding date: \nLanding time (UK time): \nAirport: \n"},
@@ -32,6 +32,13 @@ var GuestLinks = []GuestLink{
 	{arrivals.MessageWell, "Things are going well", ""},
 	{arrivals.MessageTalk, "Things are not going well", ""},
 	{arrivals.MessageCall, "Please call me", "My phone number: \nA good time to call: \n"},
+}, helpLinks()...)
+
+func helpLinks() (all []GuestLink) {
+	for _, topic := range arrivals.PracticalHelp() {
+		all = append(all, GuestLink{Topic: topic, Subject: "I would like help with " + topic.HelpWith()})
+	}
+	return all
 }
 
 // TagOfRoom returns the tag for a guest's answer about a room.

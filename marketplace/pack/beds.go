@@ -95,6 +95,9 @@ func (d *document) otherBeds(beds []bed, current int) {
 		default:
 			d.fold("You move on "+d.shortDay(b.nights.From), "Your next address")
 		}
+		if i == current+1 {
+			d.anchor(anchorNextBed)
+		}
 		d.whereYouStay(b)
 		if b.stay != nil {
 			d.homeAndRent(b.stay)

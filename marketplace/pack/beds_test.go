@@ -80,7 +80,7 @@ func TestARemovedGuestIsNotSentToTheRoomOrNamedInItsAgreement(t *testing.T) {
 			expect.Contains(t, text(goes.pack()), "No room is confirmed yet")
 			expect.Contains(t, others, "You will share this bedroom with 1 other guest.")
 			expect.Contains(t, others, "Your part is £180 ")
-			expect.Contains(t, text(stays.pack()), "The total for your stay is £360.")
+			expect.Contains(t, text(stays.pack()), "The rent for this stay comes to £360.")
 			expect.Contains(t, goes.pack().Arrival.Bookings[0].Guest, gone, "her own page")
 			expect.Lacks(t, s.agreement(), gone)
 			expect.Equal(t, strings.Count(s.agreement(), stays.pack().Arrival.Name), 2, "as the guest, and to sign")

@@ -68,9 +68,9 @@ func (p *Pack) cost(isTotal bool) []string {
 // rent gives one room's rent, and who pays which part.
 func (d *document) rent(s *stay) {
 	rows := s.pay.Rows(payment.ToGuest)
-	total := "The total for your stay is " + rows.Total.Value + "."
+	total := "The rent for this stay comes to " + rows.Total.Value + "."
 	if s.pay.Shared() {
-		total = join(" ", rows.Total.Note, "Your part is "+rows.Total.Value+" in total.")
+		total = join(" ", rows.Total.Note, "Your part is "+rows.Total.Value+" for this stay.")
 	}
 	if s.People > 1 {
 		total += " Your part may go up if another guest leaves."
@@ -102,8 +102,15 @@ func (s *stay) tenantMayOweMore(today core.Date) string {
 		return ""
 	}
 	return "You will probably be a tenant, so your stay will not end automatically. You may have to give " +
-		command.RuleOn("tenant_gives_notice", today).String() + " of notice and pay more than this total. " +
-		"Ask for your leaving date to be agreed in writing."
+		command.RuleOn("tenant_gives_notice", today).String() + " of notice and pay more rent than this. " +
+		"Ask " + s.landlord() + " to agree in writing to shorter notice."
+}
+
+func (s *stay) landlord() string {
+	if s.inHome() {
+		return "your host"
+	}
+	return "your landlord"
 }
 
 func (s *stay) includesBills() bool { return s.Fold.Included&core.IncludesBills != 0 }

@@ -11,6 +11,7 @@ import (
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/report"
 	"settle.example/settle/marketplace/rooms"
+	"settle.example/settle/marketplace/rooms/giveaway"
 	"settle.example/settle/marketplace/volunteers/waiting"
 )
 
@@ -44,6 +45,7 @@ func (p *Pack) compose(onScreen bool) report.Report {
 		beds, current := p.beds()
 		d.openParts(beds, current)
 		d.otherBeds(beds, current)
+		d.yourPayments()
 		d.endedStays()
 		d.foldedParts()
 	}
@@ -83,7 +85,9 @@ func (d *document) handout(title, subtitle string) report.Report {
 // openParts adds what the reader must see without looking for it.
 func (d *document) openParts(beds []bed, current int) {
 	d.glance(beds, current)
-	if !d.onScreen {
+	if d.onScreen {
+		d.menu()
+	} else {
 		d.ifUnsafe() // the first page can be carried on its own
 	}
 	if d.isToFly() {
@@ -137,9 +141,17 @@ func (d *document) fold(title, summary string) {
 	d.part(report.Section{Heading: title, Layout: report.Folded, Summary: summary})
 }
 
-// add appends the lines of texts that are not empty, in the style of s.
+// anchor lets a link lead to the part that has just begun.
+func (d *document) anchor(name string) { d.sections[len(d.sections)-1].Anchor = name }
+
+// add appends Settle's own texts, in the style of s.
 func (d *document) add(s report.Section, texts ...string) {
-	for line := range strings.Lines(strings.Join(texts, "\n")) {
+	d.addAsWritten(s, d.redirected(strings.Join(texts, "\n")))
+}
+
+// addAsWritten appends the lines of a text that are not empty.
+func (d *document) addAsWritten(s report.Section, text string) {
+	for line := range strings.Lines(text) {
 		if line = strings.TrimSpace(line); line != "" {
 			s.Paragraphs = append(s.Paragraphs, line)
 		}
@@ -169,7 +181,7 @@ func (d *document) topicText(key string) {
 	} else if t.atHome != "" {
 		t.text = d.ifHosted(t.text, t.atHome)
 	}
-	t.text = strings.ReplaceAll(t.text, whoToAsk, d.rolesToAsk()[0])
+	t.text = d.aboutWork(t.text)
 	paragraphs := d.written(key)
 	if paragraphs == nil {
 		d.say(t.advice(d.Journey.Today))
@@ -185,7 +197,7 @@ func (d *document) paragraph(p command.Paragraph, strong bool) {
 	if p.Language != command.English {
 		s.Language = p.Language
 	}
-	d.add(s, p.Text)
+	d.addAsWritten(s, p.Text)
 }
 
 func (d *document) firstWeek() {
@@ -254,7 +266,7 @@ func (d *document) people() {
 		if h.Kind == core.OfferPickup && d.isToFly() {
 			continue // on the first page
 		}
-		if d.Journey.IsHost(h.VolunteerID) {
+		if d.isHost(core.TeamMember{Person: h.VolunteerID, Name: h.Volunteer, Contact: h.VolunteerPhone}) {
 			continue
 		}
 		d.heading = h.Kind.Label()
@@ -263,7 +275,7 @@ func (d *document) people() {
 			d.say("Your buddy is a colleague who will keep in touch during your first weeks. Ask them anything about everyday life.")
 		}
 		if waiting.IsOuting(h.Kind) && h.State == core.PairingAccepted {
-			d.say("When: "+waiting.OutingPlan{At: h.At}.When(), labelled("Their note: ", h.OfferNote))
+			d.say("When: "+waiting.OutingPlan{At: h.At}.When(), labelled("Their note: ", giveaway.Readable(h.OfferNote)))
 		}
 		if h.VolunteerPhone == "" && d.canContact(d.lead()) {
 			d.say("To contact them, ask your recruitment lead" + labelled(": ", d.leadContact()) + ".")
@@ -292,8 +304,9 @@ func (d *document) around() {
 	}
 	var offers []string
 	for _, o := range d.worship { // the title alone: a note may hold a volunteer's address
-		if o.Title != o.Facts.Kind.Label() && !slices.Contains(offers, o.Title) {
-			offers = append(offers, o.Title)
+		title := giveaway.Readable(o.Title)
+		if title != "" && title != o.Facts.Kind.Label() && !slices.Contains(offers, title) {
+			offers = append(offers, title)
 		}
 	}
 	d.say(labelled("Colleagues have offered to help with: ", strings.Join(offers, "; ")))
@@ -346,8 +359,7 @@ func (d *document) rights() {
 			"We also keep the room, the dates of your stay, the rent and who paid it. "+
 			"These details are not encrypted, and are on the computers of the staff who run the scheme. "+
 			"Other staff who help you also have some of them.",
-		"Ask your recruitment lead if you want to see, correct or erase your information. "+
-			"If anyone reports a problem with your stay, we keep that report separately until its own deletion date.",
+		"If anyone reports a problem with your stay, we keep that report separately until its own deletion date.",
 		rooms.RuleText(today, "data_complaint"))
 }
 

@@ -30,7 +30,7 @@ func TestWhatIsNotArrangedIsListedAndNeverGuessed(t *testing.T) {
 
 func TestThePackExplainsEVisasAndHowToComplain(t *testing.T) {
 	all := text(newWorld(t, landing(1, 14, 6)).pack())
-	for _, fact := range []string{"link your passport", "right to complain to your employer", "ico.org.uk/make-a-complaint"} {
+	for _, fact := range []string{"link your passport", "object to how it is used", "restricted", "right to complain to your employer", "ico.org.uk/make-a-complaint"} {
 		expect.Contains(t, all, fact)
 	}
 }

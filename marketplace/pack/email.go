@@ -46,6 +46,9 @@ func (p *Pack) news() (subject string, body notice.EmailBody) {
 		var paysAnew bool
 		opening, paysAnew = p.whatChanged()
 		subject, check = "Your updated arrival pack, sent "+today, "If this is not what you expected, please reply and tell us."
+		if !p.mayReply() {
+			check = "If this is not what you expected, please tell " + p.rolesToAsk()[0] + "."
+		}
 		if from := p.paysFrom(); paysAnew && !from.IsZero() {
 			heading = "You pay rent from " + from.Time().Format(dayAndMonth)
 			subject = heading + ", updated " + today
@@ -111,9 +114,12 @@ func (p *Pack) bill() (all notice.EmailBody) {
 			rows.Trust = payment.Row{Label: "You pay", Value: "No rent"}
 		}
 		terms = append(terms, rows.Payers()...)
-		all = append(all, notice.EmailPart{Terms: terms}, notice.EmailPart{Text: s.openPayment()})
+		for i := range terms {
+			terms[i].Note = p.redirected(terms[i].Note)
+		}
+		all = append(all, notice.EmailPart{Terms: terms}, notice.EmailPart{Text: p.redirected(s.openPayment())})
 		if rows.Days.Undecided {
-			all = append(all, notice.EmailPart{Text: "These dates may change. Your nights count from when you move in."})
+			all = append(all, notice.EmailPart{Text: datesMayChange})
 		}
 	}
 	all = append(all, notice.Paragraphs(p.cost(false)[2:]...)...)

@@ -36,7 +36,7 @@ func (d *document) glance(beds []bed, current int) {
 	if current >= 0 {
 		d.whereYouStay(beds[current])
 		if current < len(beds)-1 {
-			d.say("Your next address is further down.")
+			d.add(report.Section{LeadsTo: anchorNextBed}, "Your next address is further down.")
 		}
 	}
 	for _, nights := range later {

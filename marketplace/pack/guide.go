@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"settle.example/settle/internal/email"
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
@@ -15,6 +16,23 @@ const (
 	pageAsk      = "Ask us for something"
 	topicMailbox = "mailbox"
 )
+
+// The parts that a link can lead to.
+const (
+	anchorNextBed  = "next-address"
+	anchorPayments = "payments"
+	anchorAsk      = "ask"
+)
+
+// menu leads to the parts that would otherwise be several screens down.
+func (d *document) menu() {
+	s := report.Section{Layout: report.Menu}
+	if d.payments() != nil {
+		s.Buttons = append(s.Buttons, report.Button{Text: pagePayments, LeadsTo: anchorPayments})
+	}
+	s.Buttons = append(s.Buttons, report.Button{Text: "Ask us", LeadsTo: anchorAsk})
+	d.part(s)
+}
 
 // addressIn returns nothing for an invalid address, because part of it could be somebody else's.
 func addressIn(text string) string {
@@ -48,11 +66,15 @@ func (d *document) askUs() {
 		summary = "A buddy, a mentor, another room"
 	}
 	d.fold(pageAsk, summary)
+	d.anchor(anchorAsk)
 	d.stress("If you do not feel safe, would like counselling or have a concern about work, phone instead of emailing.")
 	d.say("The numbers are above, and under “" + pageWrong + "” and “" + pageContacts + "”.")
 	if d.mailbox() == "" {
 		d.heading = "Anything else"
 		d.say("To " + d.ifFlying("report a changed flight, or to ") + "ask for a buddy, mentor or coach, contact your recruitment lead.")
+		if d.helpOffered != nil {
+			d.say("You can also ask for a volunteer to help you with " + plural.Or(d.helpSubjects()) + ".")
+		}
 		d.stress(d.numbers()...)
 		return
 	}
@@ -76,6 +98,10 @@ func (d *document) askUs() {
 	d.heading = "Someone to support you"
 	d.say("A buddy helps with everyday life. A mentor helps with your career. A coach helps you work towards a goal.")
 	d.links(tag, arrivals.MessageBuddy, arrivals.MessageMentor, arrivals.MessageCoach)
+	if d.helpOffered != nil {
+		d.heading = "Help from a volunteer"
+		d.links(tag, d.helpOffered...)
+	}
 	if d.needsNextHome() {
 		d.heading = "Finding your next home"
 		d.say(d.lastDay(), "There is advice under “"+d.rightsPage()+"”.")
@@ -84,6 +110,13 @@ func (d *document) askUs() {
 	d.heading = "How are you settling in?"
 	d.say("You can tell us at any time.")
 	d.links(tag, arrivals.MessageWell, arrivals.MessageTalk, arrivals.MessageCall)
+}
+
+func (d *document) helpSubjects() (all []string) {
+	for _, topic := range d.helpOffered {
+		all = append(all, topic.HelpWith())
+	}
+	return all
 }
 
 // isToCome reports whether the guest can still agree to a room, or ask for another.

@@ -12,12 +12,14 @@ import (
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/notice/reply"
 	"settle.example/settle/marketplace/pack"
 	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/report"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/today"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 const anju = "Anju Kurian <anju@example.org>"
@@ -82,6 +84,43 @@ func TestEachButtonBecomesOneTask(t *testing.T) {
 	for _, task := range asks {
 		expect.Contains(t, task.Title, "Anju Kurian has ")
 		expect.Lacks(t, task.Detail, "They wrote")
+	}
+}
+
+func TestAGuestCanAskForEachKindOfHelpThatIsOffered(t *testing.T) {
+	w := newGuide(t)
+	expect.Lacks(t, w.webPage(), "I would like help with")
+	person := core.PersonOf(w.do(members.InvitePerson{Name: "Bindu Mathai", Org: "RA2", Roles: core.RoleVolunteer}).Refs[0])
+	var emails []string
+	for _, topic := range arrivals.PracticalHelp() {
+		button := "I would like help with " + topic.HelpWith()
+		kind, _ := topic.Help()
+		w.do(volunteers.MakeOffer{Facts: core.OfferFacts{Kind: kind, Volunteer: person, Capacity: 1}})
+		page := w.webPage()
+		emails = append(emails, w.selects(page, regexp.QuoteMeta(button), anju, ""))
+		expect.Equal(t, strings.Count(page, ">I would like help with"), len(emails))
+	}
+	w.imports(emails...)
+
+	wanted := map[core.OfferKind]string{}
+	for _, task := range w.tasks("arrival_asks") {
+		expect.Equal(t, task.Ways()[0].Label, "Find a volunteer")
+		wanted[task.Ways()[0].Do.(volunteers.AskVolunteer).Wanted] = task.Title
+	}
+	expect.Equal(t, len(wanted), len(emails))
+	expect.Equal(t, wanted[core.OfferBank], "Anju Kurian has asked for help with a bank account")
+}
+
+func TestEachLinkInTheGuideLeadsToItsPart(t *testing.T) {
+	w := newGuide(t)
+	lands := landing(1, 12, 9).Date()
+	w.do(payment.SetDefault{Org: "RA2", From: core.DateOf(now), Terms: core.PaymentTerms{Payer: core.PayerGuest}})
+	w.do(arrivals.Arrange{Arrival: w.arrival, Gap: core.GapBed, Nights: core.Range{From: lands, To: lands + 3}, Address: "Invented Hotel"})
+	w.confirmedBed(lands + 3)
+	page := w.webPage()
+	for anchor, heading := range map[string]string{"next-address": "You move on", "payments": "Your payments", "ask": "Ask us for"} {
+		expect.Contains(t, page, `href="#`+anchor+`"`)
+		expect.Contains(t, page, `id="`+anchor+`"><summary><h2>`+heading)
 	}
 }
 

@@ -25,7 +25,7 @@ func (p *Pack) Missing() (all []Missing) {
 	if p.Arrival.Closed {
 		return p.gaps()
 	}
-	return slices.Concat(p.gaps(), p.hostsInTeam(), p.missingRights(), p.missingText())
+	return slices.Concat(p.gaps(), p.leftOutAsHosts(), p.missingRights(), p.missingText())
 }
 
 // gaps lists what makes a pack incomplete: the person's own details, and the out-of-hours number.

@@ -71,6 +71,10 @@ type Pack struct {
 	ended        []payment.Rows // of stays that she left early
 	earlier      []stay         // bookings that have ended, but that one of the stays continues
 
+	hosts       hostList
+	withdrawn   []Topic // whose text would send the guest to a host
+	helpOffered []arrivals.MessageTopic
+
 	leadPhone      string // from the contact details of the responsible lead
 	leadPhoneSince core.Clock
 
@@ -108,19 +112,31 @@ func readWithoutPhotos(ctx context.Context, from Source, arrival core.ID, now ti
 	if err != nil {
 		return nil, err
 	}
-	if err := p.readContacts(ctx, from); err != nil {
+	if err = p.readEnded(ctx, from); err != nil {
 		return nil, err
 	}
-	if err := p.readEnded(ctx, from); err != nil {
-		return nil, err
+	return p, p.readHelp(ctx, from)
+}
+
+// readHelp reads who the guest can turn to.
+func (p *Pack) readHelp(ctx context.Context, from Source) (err error) {
+	if err = p.readContacts(ctx, from); err != nil {
+		return err
 	}
+
 	near := volunteers.OfferFilter{Kind: new(core.OfferWorship), OpenOnly: true, Limit: maxWorship}
 	if len(p.stays) > 0 {
 		near.Outcode = p.stays[0].Outcode
 	}
-	p.worship, err = from.Offers(ctx, near)
+	if p.worship, err = from.Offers(ctx, near); err != nil {
+		return err
+	}
 	p.worship = slices.DeleteFunc(p.worship, func(o volunteers.OfferRow) bool { return o.Clearance.Stopped })
-	return p, err
+
+	if err = p.readHosts(ctx, from); err != nil {
+		return err
+	}
+	return p.readHelpOffered(ctx, from)
 }
 
 // readPlans reads the part of a pack that is about its person.
@@ -190,8 +206,8 @@ func readStay(ctx context.Context, from Source, b bookings.BookingRow, guest cor
 	if s.room, err = from.RoomDetail(ctx, b.Room); err != nil {
 		return s, err
 	}
-	s.RoomTitle = rooms.RoomName(s.room.Title, firstName(s.HostName, "")) // a guest is not given the surname
-	if s.State == core.StateDraft {                                       // it will be requested on the listing's present terms
+	s.makeReadable()
+	if s.State == core.StateDraft { // it will be requested on the listing's present terms
 		s.Week, s.Fold.Week, s.Fold.Included = s.room.Week, s.room.Week, s.room.Facts.Included
 		s.Total = nights.TotalRent(&s.Fold)
 	}
@@ -266,15 +282,15 @@ func (p *Pack) WriteHTML(w io.Writer) error { return report.WriteHTML(w, p.compo
 
 func (p *Pack) language() string { return cmp.Or(p.Language, command.English) }
 
-// written returns the trust's text on a topic, unless it gives a host's number.
+// written returns the trust's text on a topic.
 func (p *Pack) written(topic string) []command.Paragraph {
 	all := p.Facts.Words.For(p.Arrival.Org, topic, p.language())
-	if slices.ContainsFunc(all, func(w command.Paragraph) bool { return p.hasHostsNumber(w.Text) }) {
-		return nil
+	if !isForNumber(topic) {
+		return all
 	}
 	for i, w := range all {
 		all[i].Text = written.WithoutMistyped(w.Text)
-		if topic == "phone" && all[i].Text != w.Text && !written.DialableNumber.MatchString(all[i].Text) {
+		if all[i].Text != w.Text && !written.DialableNumber.MatchString(all[i].Text) {
 			return nil
 		}
 	}
@@ -430,7 +446,7 @@ func (p *Pack) team() (all []contact) {
 	}
 	phone := p.typedPhone()
 	isListed := slices.ContainsFunc(all, func(c contact) bool { return strings.Contains(c.Contact, phone) })
-	if phone != "" && !isListed && p.canContact(core.TeamMember{Person: p.me.Person, Contact: phone}) {
+	if phone != "" && !isListed && p.canContact(core.TeamMember{Person: p.me.Person, Name: p.me.Name, Contact: phone}) {
 		all = append(all, contact{Call: report.Call{Who: p.me.Name, Contact: phone}})
 	}
 	return all

@@ -20,6 +20,17 @@ func TestOnlyAFullPhoneNumberIsUsed(t *testing.T) {
 	}
 }
 
+func TestOnlyATextForAPhoneNumberIsCheckedAsOne(t *testing.T) {
+	w := newWorld(t, landing(1, 11, 9))
+	const times = "Coaches leave Terminal 5 at 0710 0740 0810 and then hourly."
+	w.do(pack.SetWords{Org: "RA2", Topic: "way", Text: times})
+	expect.Contains(t, text(w.pack()), times)
+	for _, topic := range []string{"phone", "out_of_hours"} {
+		_, err := w.store.Do(t.Context(), pack.SetWords{Org: "RA2", Topic: topic, Text: "Site manager, 07700 90030"})
+		expect.Equal(t, core.CodeOf(err), core.Invalid, topic)
+	}
+}
+
 func TestTheOrderOfALeadsNumbers(t *testing.T) {
 	w := newWorld(t, landing(1, 11, 9))
 	me, err := w.store.Me(t.Context())

@@ -12,6 +12,7 @@ import (
 
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/report"
+	"settle.example/settle/marketplace/rooms/giveaway"
 )
 
 // withPhotos returns a copy with the first photo of each room. A photo that has not reached this computer is left out.
@@ -57,7 +58,7 @@ func (p *Pack) everyPhoto(ctx context.Context, s *stay) (all []*report.Picture, 
 			continue
 		}
 		if i < len(s.room.Captions) {
-			picture.Description = cmp.Or(s.withoutContacts(s.room.Captions[i]), picture.Description)
+			picture.Description = cmp.Or(giveaway.Readable(s.withoutContacts(s.room.Captions[i])), picture.Description)
 		}
 		picture.JPEG = shrink(picture.JPEG, photoBudget/len(s.room.Photos))
 		if picture.JPEG != nil {

@@ -45,6 +45,8 @@ func RoomPageFor(
 	d.card("The rent", "")
 	d.stress(s.Dates.String() + " (" + plural.Of(s.Dates.Nights(), "night") + ")")
 	d.rent(s)
+	d.heading = pagePayments
+	d.listPayments()
 	d.youCanSayNo(s)
 	return d.handout("A room for you", "You can say no."), nil
 }
@@ -76,7 +78,7 @@ func (d *document) roomAtAGlance(s *stay) {
 	d.say(d.gettingToWork(s))
 	d.heading = "Read about the room below, then answer"
 	if d.mailbox() == "" {
-		d.stress("Reply to the person who sent you this page.")
+		d.stress(d.howToAnswer())
 		return
 	}
 	d.roomLinks(s)
@@ -91,7 +93,7 @@ func readForRoomPage(ctx context.Context, from Source, booking, guest core.ID, n
 	if guest = cmp.Or(guest, b.Arrival); guest != b.Arrival && !slices.Contains(b.Fold.Guests(), guest) {
 		return nil, core.Errorf(core.Invalid, "This person is not on the booking. Choose one of its guests.")
 	}
-	p, err := readWithoutPhotos(ctx, from, guest, now)
+	p, err := readPlans(ctx, from, guest, now)
 	switch {
 	case err != nil && core.CodeOf(err) == core.NotAllowed:
 		return nil, core.Errorf(core.NotAllowed, "Only a lead at the guest’s trust or a coordinator can "+
@@ -108,12 +110,17 @@ func readForRoomPage(ctx context.Context, from Source, booking, guest core.ID, n
 	if err != nil {
 		return nil, err
 	}
-	s.RoomTitle, s.room.Rules = s.withoutContacts(s.RoomTitle), s.withoutContacts(s.room.Rules)
-	s.room.Description = s.withoutContacts(s.room.Description)
-	notes := &s.room.Household
-	notes.Pets, notes.Residents = s.withoutContacts(notes.Pets), s.withoutContacts(notes.Residents)
+	s.hideContacts()
 	p.stays = []stay{s}
-	return p, nil
+	return p, p.readHosts(ctx, from, booking)
+}
+
+// howToAnswer is for a page that has no buttons.
+func (p *Pack) howToAnswer() string {
+	if p.mayReply() {
+		return "Reply to the person who sent you this page."
+	}
+	return "Give your answer to " + p.rolesToAsk()[0] + "."
 }
 
 func (s *stay) certainty() string {
@@ -177,10 +184,12 @@ func (d *document) youCanSayNo(s *stay) {
 		d.roomLinks(s)
 	}
 	contacts := d.numbers()
-	if len(contacts) == 0 {
+	switch {
+	case !d.mayReply():
+	case len(contacts) == 0:
 		d.say("To give your answer, reply to the person who sent you this page.")
-		return
+	default:
+		d.say("To give your answer, reply to the person who sent you this page, or contact:")
 	}
-	d.say("To give your answer, reply to the person who sent you this page, or contact:")
 	d.stress(contacts...)
 }

@@ -2,6 +2,7 @@ package pack_test
 
 import (
 	"bytes"
+	"fmt"
 	"image"
 	"image/jpeg"
 	"math/rand/v2"
@@ -13,6 +14,7 @@ import (
 	"settle.example/settle/marketplace/pack"
 	"settle.example/settle/marketplace/report"
 	"settle.example/settle/marketplace/rooms"
+	"settle.example/settle/marketplace/sqlite/storetest"
 )
 
 // addNoisyPhoto adds a photo that compresses badly, and returns its size.
@@ -39,7 +41,7 @@ func TestTheRoomPageHasTheDescriptionAndEveryPhotoAndCanBeEmailed(t *testing.T) 
 	w.do(rooms.ChangeRoom{Room: room, Facts: listing.Facts, Words: &rooms.RoomWords{Title: "Attic", Description: "Two <big> dogs. Ring 07700 900321."}})
 	stored := 0
 	for seed := range byte(core.MaxPhotos) {
-		stored += w.addNoisyPhoto(room, seed, `"Outside" 14 Elm Road`)
+		stored += w.addNoisyPhoto(room, seed, `"Outside", 14 Elm Road`)
 	}
 	expect.AtLeast(t, stored, limit)
 
@@ -48,6 +50,24 @@ func TestTheRoomPageHasTheDescriptionAndEveryPhotoAndCanBeEmailed(t *testing.T) 
 	var page strings.Builder
 	expect.NoError(t, report.WriteHTML(&page, doc))
 	expect.Equal(t, page.Len() < limit, true, page.Len())
-	expect.Equal(t, strings.Count(page.String(), `alt="&#34;Outside&#34; [removed]"`), core.MaxPhotos)
-	expect.Contains(t, page.String(), "Two &lt;big&gt; dogs. Ring [removed].")
+	expect.Equal(t, strings.Count(page.String(), `alt="&#34;Outside&#34;"`), core.MaxPhotos)
+	expect.Contains(t, page.String(), "Two &lt;big&gt; dogs.<")
+}
+
+func TestAGuestNeverReadsThatSomethingWasRemoved(t *testing.T) {
+	for _, typed := range []string{"14 Elm Road", "[removed]"} {
+		lands := landing(1, 14, 9)
+		w := newWorld(t, lands)
+		room, booking := w.confirmedBed(lands.Date())
+		listing := storetest.Must(w.store.RoomDetail(t.Context(), room))
+		words := rooms.RoomWords{Title: typed + ": attic", HouseRules: "No smoking, and no parking at " + typed + ". Shoes off."}
+		w.do(rooms.ChangeRoom{Room: room, Facts: listing.Facts, Words: &words})
+
+		page := storetest.Must(w.roomPage(booking))
+		expect.Contains(t, page, "No smoking. Shoes off.")
+		expect.Contains(t, page, "Trust-owned room, GU1")
+		stay := storetest.Must(w.store.BookingDetail(t.Context(), booking))
+		listing = storetest.Must(w.store.RoomDetail(t.Context(), room))
+		expect.Lacks(t, fmt.Sprint(page, w.webPage(), report.Agreement(&stay, &listing, report.Payment{}, "", now)), "removed]")
+	}
 }

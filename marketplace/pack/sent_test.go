@@ -19,7 +19,7 @@ func TestAChangeToWhoPaysOutdatesAPackThatWasSent(t *testing.T) {
 
 	w.do(payment.Set{Booking: booking, Terms: core.PaymentTerms{Payer: core.PayerTrust, Nights: 7}, Deposit: 4500})
 	expect.Equal(t, []bool{outdated(), slices.Contains(w.gaps(), "payer"), slices.Contains(w.gaps(), "payment_time")}, []bool{true, false, true})
-	for _, amount := range []string{"is £360.", "£270 in total", "£45 deposit"} { // the total, the guest's part and the deposit
+	for _, amount := range []string{"comes to £360.", "£270 in total", "£45 deposit"} { // the rent, the guest's part and the deposit
 		expect.Contains(t, text(w.pack()), amount)
 	}
 	w.do(w.pack().MarkSent())

@@ -44,8 +44,10 @@ func (c SetWords) Decide(v command.View) ([]core.Draft, error) {
 		}
 	}
 	words := command.WordsOf(v.System(), all, c.Org, today)
-	if err := command.CheckNumbers("paragraph", text, words.Current(c.Org, c.Topic, fact.Language).Text); err != nil {
-		return nil, err
+	if isForNumber(c.Topic) {
+		if err := command.CheckNumbers("paragraph", text, words.Current(c.Org, c.Topic, fact.Language).Text); err != nil {
+			return nil, err
+		}
 	}
 	// Saving an unchanged translation confirms it against newer English.
 	if words.Current(c.Org, c.Topic, fact.Language).Text == text && (text == "" || len(words.For(c.Org, c.Topic, fact.Language)) == 1) {

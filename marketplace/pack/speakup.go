@@ -5,16 +5,13 @@ import (
 
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/command"
-	"settle.example/settle/marketplace/core"
 )
 
 // speakUp says who the guardians are and how to reach them without Settle.
 func (d *document) speakUp() {
 	facts := []string{"You can talk to the Freedom to Speak Up guardian in confidence about anything that worries you at work."}
 	for _, g := range d.Facts.SpeakUp {
-		if !d.isHost(core.TeamMember{Person: g.Person, Contact: g.Phone}) {
-			facts = append(facts, "Your guardian: "+g.Label()+". "+g.Contact()+".")
-		}
+		facts = append(facts, "Your guardian: "+g.Label()+". "+g.Contact()+".")
 	}
 	if len(d.Facts.SpeakUp) == 0 {
 		facts = append(facts, labelled("Your guardian: ", strings.Join(d.Facts.Guardians, ", ")))

@@ -63,18 +63,14 @@ func ReadSupportPage(ctx context.Context, from SupportSource, ref *assets.Refere
 	return s, s.readOffered(ctx, from)
 }
 
-// readOffered counts a volunteer who has no free place today, because the page is used for months.
 func (s *SupportPage) readOffered(ctx context.Context, from SupportSource) error {
-	isCurrent := func(o volunteers.OfferRow) bool {
-		return o.State.IsOffered() && o.Facts.From <= s.guide.Journey.Today && !o.Clearance.Barred() && !volunteers.IsConfidentialHelp(o.Title)
-	}
 	for _, link := range notice.SupportLinks {
 		kind, _ := link.Topic.Help()
 		offers, err := from.Offers(ctx, volunteers.OfferFilter{Kind: &kind})
 		if err != nil {
 			return err
 		}
-		if slices.ContainsFunc(offers, isCurrent) {
+		if s.guide.isOffered(kind, offers) {
 			s.offered = append(s.offered, link)
 		}
 	}

@@ -78,7 +78,8 @@ func (d *supportDocument) contactTeam(buttons ...report.Button) {
 		"Several people may read it, so do not include anything private.")
 }
 
-// askAboutRooms has no button, because booking a room for a settled colleague would spend the trust's money.
+// askAboutRooms starts an email that is only for a person to read, because booking a room for a settled colleague would
+// spend the trust's money.
 func (d *supportDocument) askAboutRooms() {
 	d.heading = "Rooms with colleagues"
 	d.say("Colleagues sometimes let a spare room at an affordable rent. Your recruitment team can tell you if one is available to you.")
@@ -87,8 +88,8 @@ func (d *supportDocument) askAboutRooms() {
 		d.topicText("phone")
 		return
 	}
-	d.say("To ask about a room, email " + d.page.Mailbox + ". Say where you work and when you need it. " +
-		"Several people may read your email, so do not include anything private.")
+	const subject, prompts = "A question about somewhere to live", "Where I work: \nWhen I need to move: \n"
+	d.contactTeam(report.Button{Text: "Ask about a room", Mailto: email.MailtoLink(d.page.Mailbox, subject, prompts)})
 }
 
 // someoneToTalkTo puts one number on the first screen: the trust's own service, or else Samaritans.

@@ -147,9 +147,9 @@ func TestTheSupportPageGivesEachServicesOwnDetails(t *testing.T) {
 func TestTheSupportPageSaysHowToAskAboutARoom(t *testing.T) {
 	_, rooms, _ := strings.Cut(newTrust(t).supportHTML(), "Finding somewhere to live")
 	rooms, _, _ = strings.Cut(rooms, "</details>")
-	expect.Contains(t, rooms, "To ask about a room, email")
+	expect.Contains(t, rooms, "Ask about a room")
 	expect.Contains(t, rooms, "team@example.org")
-	expect.Lacks(t, rooms, "subject=")
+	expect.Contains(t, rooms, "subject=A%20question%20about%20somewhere%20to%20live")
 }
 
 func TestWithoutAMailboxTheSupportPageGivesAPhoneNumber(t *testing.T) {

@@ -103,7 +103,7 @@ var Topics = []Topic{
 	{
 		Key: "wrong_room", Page: pageWrong, Heading: "Problems with your room", Hint: "Explain who to tell, and where to " +
 			"stay that night if the room is not safe.",
-		text: "Tell " + whoToAsk + ". You do not have to speak to your host first, and you can ask for another room.",
+		text: "Tell your recruitment lead. You do not have to speak to your host first, and you can ask for another room.",
 	},
 	{
 		Key: "wrong_work", Page: pageWrong, Heading: "Problems at work", Hint: "Say who they can talk to, as well as their manager.",
@@ -181,6 +181,9 @@ func TopicOf(key string) (Topic, bool) {
 	}
 	return Topic{}, false
 }
+
+// isForNumber reports whether a topic is a phone number. Figures in any other text may be times or prices.
+func isForNumber(key string) bool { return key == notice.OutOfHoursTopic || key == "phone" }
 
 // Default returns what the pack says while nobody has written the paragraph. It may be empty.
 func (t Topic) Default(today core.Date) string { return join(" ", t.advice(today), t.caution) }

@@ -21,7 +21,7 @@ func (t Topic) Warning(text string) string {
 		"Add the number with its area code, starting with 0 or +44."
 }
 
-// outOfHours returns the trust's text, else the system's, if it has a phone number that is not a host's. Otherwise its text
+// outOfHours returns the trust's text, else the system's, if it has a phone number. Otherwise its text
 // is empty. A translation that is older than the English is passed over, because the number may have changed.
 func (p *Pack) outOfHours() command.Paragraph {
 	for _, owner := range []string{p.Arrival.Org, ""} {
@@ -29,7 +29,6 @@ func (p *Pack) outOfHours() command.Paragraph {
 		translated := p.Facts.Words.Current(owner, notice.OutOfHoursTopic, p.language())
 		english.Text, translated.Text = written.WithoutMistyped(english.Text), written.WithoutMistyped(translated.Text)
 		switch {
-		case p.hasHostsNumber(english.Text + "\n" + translated.Text):
 		case translated.Clock >= english.Clock && written.DialableNumber.MatchString(translated.Text):
 			return translated
 		case written.DialableNumber.MatchString(english.Text):

@@ -14,7 +14,7 @@ func TestContactsTypedIntoAListingAreRemoved(t *testing.T) {
 		"Text 07700 900123 or megan@example.org if late": "Text [removed] or [removed] if late",
 		"See https://example.org/map or 51.2362, -0.570": "See [removed] or [removed]",
 		"Door code 4821. The key safe is C1234X":         "Door code [removed]. The key safe is [removed]",
-		"Ask Megan Ellis or Mr Ellis":                    "Ask Megan or Mr [removed]",
+		"Ask Megan Ellis or Mr Ellis":                    "Ask Megan or Mr E",
 		"Loft at rose cottage. Key under the pot (left)": "Loft at [removed]. [removed]",
 	} {
 		expect.Equal(t, s.withoutContacts(typed), want)

@@ -47,12 +47,8 @@ func (s Stay) MayRefund(leftOn core.Date) bool {
 // nextPayment returns the first day after some nights on which rent in advance falls due.
 func nextPayment(when core.Frequency, nights core.Range) core.Date {
 	day := nights.From
-	for months := 1; day < nights.To; months++ {
-		if when == core.WeeklyInAdvance {
-			day += 7
-		} else {
-			day = core.DateOf(nights.From.Time().AddDate(0, months, 0))
-		}
+	for n := 1; day < nights.To; n++ {
+		day = endOfPeriod(when, nights.From, n)
 	}
 	return day
 }

@@ -4,7 +4,6 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/assets"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/core"
@@ -194,7 +193,7 @@ func (s Stay) guestRow(p Part, to Reader) Row {
 	row := p.row("Guest pays")
 	switch via := s.Terms.ViaTrust; {
 	case s.provider != "" && to == ToGuest:
-		row.Label, row.Note = "You pay "+assets.ShortOrgName(s.payee(s.provider)), "Ask your recruitment lead how to pay."
+		row.Label, row.Note = "You pay "+s.guestsPayee(via), "Ask your recruitment lead how to pay."
 	case s.provider != "" && to == ToStaff:
 		row.Note = "The guest pays " + s.payee(s.provider) + "."
 	case via && to == ToHost: // when the guest pays says nothing about when the host is paid
@@ -236,7 +235,7 @@ func (s Stay) depositRow(to Reader) Row {
 	if s.Deposit == 0 {
 		return Row{}
 	}
-	row := Row{Label: "Deposit", Value: Pounds(s.Deposit)}
+	row := Row{Label: "Deposit", Value: Pounds(s.Deposit), Detail: "to " + s.guestsPayee(false)}
 	if to != ToGuest {
 		row.Detail = "paid by the guest"
 	}

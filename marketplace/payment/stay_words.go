@@ -167,12 +167,7 @@ func (s Stay) payee(host string) string {
 
 // isOnePayment reports whether the nights are within one period, so that there is nothing to split.
 func isOnePayment(when core.Frequency, nights core.Range) bool {
-	const week, shortestMonth = 7, 28
-	if when == core.WeeklyInAdvance {
-		return nights.Nights() <= week
-	}
-	sameMonth := nights.From.Time().Format("2006-01") == (nights.To - 1).Time().Format("2006-01")
-	return sameMonth || when == core.MonthlyInAdvance && nights.Nights() <= shortestMonth
+	return nights.To <= endOfPeriod(when, nights.From, 1)
 }
 
 // timing says when the rent for some nights is paid.

@@ -13,6 +13,7 @@ const (
 	Card   Layout = "card"   // in a box
 	Glance Layout = "glance" // a box of short answers, with a panel for each minor heading; its own heading is only spoken
 	Folded Layout = "folded" // closed on a screen until the reader opens it, and always printed
+	Menu   Layout = "menu"   // a row of buttons, which is only for a web page
 )
 
 // Row is a labelled amount or other short value.

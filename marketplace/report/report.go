@@ -83,10 +83,12 @@ type Section struct {
 	Beside  bool   // in a [Glance]: this panel is next to the one before
 	Rows    []Row  // shown after the paragraphs
 	Calls   []Call // shown after the rows
+	Anchor  string // names a [Folded] section for links in the web page
+	LeadsTo string // makes the paragraphs a link to that anchor
 }
 
-// Button is a link that starts an email.
-type Button struct{ Text, Mailto string }
+// Button is a link that starts an email, or else leads to a [Section.Anchor].
+type Button struct{ Text, Mailto, LeadsTo string }
 
 // Align is the alignment of a column.
 type Align int

@@ -5,9 +5,7 @@ import (
 	"crypto/sha256"
 	"maps"
 	"slices"
-	"strings"
 
-	"settle.example/settle/internal/written"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/members"
@@ -73,15 +71,4 @@ func (d *desk) addedSince(p *core.Person, s *stop) bool {
 	first := p.Added()
 	added, err := past.Written(first.Device, first.Seq, first.Seq)
 	return d.found(err) && len(added) > 0 && added[0].Clock.Instant() > since
-}
-
-// firstAndLast ignores case, accents, titles, middle names and which name comes first.
-func firstAndLast(name string) string {
-	words := strings.Fields(strings.NewReplacer(",", " ", ".", " ").Replace(written.Fold(name)))
-	words = slices.DeleteFunc(words, func(w string) bool { return slices.Contains([]string{"dr", "mr", "mrs", "ms", "miss"}, w) })
-	if len(words) == 0 {
-		return ""
-	}
-	first, last := words[0], words[len(words)-1]
-	return min(first, last) + " " + max(first, last)
 }

@@ -272,7 +272,7 @@ func (w *week) truthOfMatch(p weekMatch) belief {
 
 var rentAndDates = regexp.MustCompile(`The rent is .*|You do not pay any rent|Your? (trust pays|pay your \w+)`)
 
-var totalInPack = regexp.MustCompile(` (The total for your stay is|Guests who share the room divide).*`)
+var totalInPack = regexp.MustCompile(` (The rent for this stay comes to|Guests who share the room divide).*`)
 
 func (w *week) landsLate(b weekStay) bool {
 	lands, _ := w.firstLanding(b.Guests()...)

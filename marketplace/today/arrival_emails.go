@@ -63,7 +63,7 @@ func (r *reader) wordArrivalEmail(j *arrivals.Journey, m arrivals.ArrivalMessage
 	} else if kind, ok := m.Topic.Help(); ok && j.Leads && !j.Closed {
 		t.detail = sentences(t.detail, waiting.AnswerThem, "Keep this task until a volunteer accepts.")
 		label := "Find a " + string(m.Topic)
-		if kind == core.OfferHousing {
+		if kind == core.OfferHousing || m.Topic.HelpWith() != "" {
 			label = "Find a volunteer"
 		}
 		t.ways[0] = command.Way{Label: label, Do: volunteers.AskVolunteer{Arrival: j.Arrival, Wanted: kind}, Open: true}

@@ -43,8 +43,11 @@ func (c *checker) lookalikes(r *core.Room, title string) (all []*core.Room, _ er
 
 // listingAgain asks before a host gets a second listing with the same title.
 func (c *checker) listingAgain(cmd rooms.ListRoom) error {
-	r := &core.Room{Facts: cmd.Facts, Owner: cmp.Or(cmd.For, c.Actor().Person)}
-	r.Facts.Outcode = strings.ToUpper(strings.TrimSpace(r.Facts.Outcode))
+	outcode := strings.ToUpper(strings.TrimSpace(cmd.Facts.Outcode))
+	r := &core.Room{
+		Facts: core.RoomFacts{Host: cmd.Facts.Host, Supply: cmd.Facts.Supply, Outcode: outcode},
+		Owner: cmp.Or(cmd.For, c.Actor().Person),
+	}
 	title := strings.TrimSpace(cmd.Words.Title)
 	others, err := c.lookalikes(r, title)
 	if slices.ContainsFunc(others, func(r *core.Room) bool { return r.State != core.RoomRetired }) {

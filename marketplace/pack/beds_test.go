@@ -96,7 +96,7 @@ func TestTheTaskAboutASecondRoomMovesOnlyItsGuest(t *testing.T) {
 	s := newSharers(t)
 	next := s.accepted(s.bea.room(1), s.bea.arrival)
 	task := s.bea.pack().Arrival.Tasks[0]
-	expect.Equal[command.Command](t, task.Ways()[0].Do, bookings.MoveBooking{Booking: s.booking, To: next})
+	expect.Equal[command.Command](t, task.Ways()[0].Do, bookings.MoveBooking{Booking: s.booking, To: next, On: s.lands.Date()})
 	s.bea.do(task.Ways()[0].Do)
 	s.bea.do(bookings.ConfirmBooking{Booking: next})
 	expect.Equal(t, s.detail().GuestNames(), []string{"Anju Kurian"})

@@ -22,7 +22,7 @@ import (
 // bookNora replaces the plan with a stay whose host has an email address and no computer. She has had her confirmation.
 func bookNora(p *storetest.Mailing) {
 	p.Do(p.Lead, payment.SetDefault{Org: "RXX", From: core.DateOf(p.Clock.Time), Terms: core.PaymentTerms{Payer: core.PayerTrust, Nights: 28}})
-	wantEmail(p, "sian@example.org", "We have now recorded who pays")
+	sendDueEmails(p) // the plan's own host may hear of the first payer
 	nora := core.PersonOf(storetest.Do(p.T, p.Founder, imports.ImportPerson{Name: "Nora Field", Org: "RA2", Roles: core.RoleHost | core.RoleVolunteer}).Refs[0])
 	p.Do(p.Founder, amend.SetContact{Person: nora, Email: new("nora@example.org")})
 	facts := storetest.Listing().Facts

@@ -533,6 +533,11 @@ var undoRefusals = refusals{
 		stay := s.Lead.Do(bookings.NoteStay{Room: s.RoomID, Arrivals: []core.ID{s.OtherArrival}, Nights: s.Stay(-5, 3)}).Began[0]
 		s.No(s.Lead, bookings.UndoDeparture{Booking: stay}).May(s.Lead, bookings.MarkLeft{Booking: stay, On: s.Today()})
 	},
+	"Record their arrival on that booking instead": func(s *fixture.Refusal) {
+		s.AdvanceTo(s.Dates.From + 2)
+		slept := core.Range{From: s.Dates.From, To: s.Dates.From + 2}
+		way(s.No(s.Lead, bookings.NoteStay{Room: s.RoomID, Arrivals: []core.ID{s.ArrivalID}, Nights: slept}))
+	},
 	"put them back on the booking": func(s *fixture.Refusal) {
 		stay, _ := share(s)
 		way(s.Do(s.Lead, bookings.RemoveGuest{Booking: stay, Arrival: s.OtherArrival}).No(s.Lead, bookings.UndoDeparture{Booking: stay}))

@@ -1,10 +1,8 @@
 package arrivals
 
 import (
-	"cmp"
 	"slices"
 
-	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/guests"
@@ -15,7 +13,7 @@ import (
 type Arrange struct {
 	Arrival core.ID
 	Gap     core.GapKind // GapBed, GapPickup or GapAstray
-	Nights  core.Range   // for a bed; a zero end defaults to that of the nights wanted
+	Nights  core.Range   // for a bed; either end defaults to that of the nights still wanted
 
 	Address string // of a bed, with any phone number. It is sealed to the arrival's leads; empty keeps the present one
 }
@@ -31,13 +29,9 @@ func (c Arrange) Decide(v command.View) ([]core.Draft, error) {
 		return nil, core.Errorf(core.Invalid, "Choose what you want to mark as arranged. You can choose the bed, the pickup or the dates.")
 	}
 	if c.Gap == core.GapBed {
-		if n := needOf(a, nil); days.To <= n.LostFrom && n.LostFrom < n.Wanted.To {
-			days = core.Range{From: n.LostFrom, To: n.Wanted.To}
-		}
-		if days, err = afterStoppedStay(v, a, days); err != nil {
+		if days, err = nightsToArrange(v, a, c.Nights); err != nil {
 			return nil, err
 		}
-		days = core.Range{From: cmp.Or(c.Nights.From, days.From), To: cmp.Or(c.Nights.To, days.To)}
 	}
 	if err := rooms.CheckDates(days); err != nil {
 		return nil, err
@@ -58,25 +52,6 @@ func (c Arrange) Decide(v command.View) ([]core.Draft, error) {
 		drafts = append(drafts, core.Draft{Fact: &core.ArrivalStep{Arrival: a.ID, Step: core.TaxiForKey + a.Facts.LandingKey()}})
 	}
 	return drafts, err
-}
-
-// afterStoppedStay starts the nights tonight for a guest who lives in a stopped room. An earlier start would look like a
-// bed that they left for that room.
-func afterStoppedStay(v command.View, a *core.Arrival, nights core.Range) (core.Range, error) {
-	today := core.DateOf(v.Now())
-	id, err := v.BookedElsewhere(a.ID, core.Range{From: today, To: today + 1}, core.ID{})
-	if id.IsZero() {
-		return nights, err
-	}
-	r, b, err := bookings.BookingOf(v, id)
-	if err != nil || b.State != core.StateArrived {
-		return nights, command.UnlessMissing(err)
-	}
-	clearance, err := command.RoomClearance(v, r)
-	if clearance.Stopped {
-		nights = core.Range{From: today, To: max(nights.To, b.Dates.To)}
-	}
-	return nights, err
 }
 
 // AddressesFor seals those addresses again, for the trust that the arrival is moving to.

@@ -58,6 +58,11 @@ func (p *GuestPlan) Public() *GuestPlan {
 	return &public
 }
 
+// Whereabouts returns the places in the plan. It ignores stops and objections.
+func (p *GuestPlan) Whereabouts() guests.Whereabouts {
+	return guests.Whereabouts{Arrival: p.arrival, Beds: p.plannedBeds()}
+}
+
 // Run is nights in a row that a guest spends in one place, or has no bed for.
 type Run struct {
 	Nights   core.Range
@@ -184,11 +189,33 @@ func (p *GuestPlan) nightsIn(b *JourneyBed, beds []JourneyBed) core.Range {
 func (p *GuestPlan) nightsOutside(x core.Arrangement) core.Range {
 	for _, b := range p.beds {
 		staying := b.State == core.StateArrived && (b.Stopped || b.Out == command.CauseNone && x.Days.To <= b.Dates.To)
-		if staying && x.LeftFor(b.ArrivedOn, cmp.Or(b.StoppedOn, core.MaxDate)) {
+		if staying && x.LeftFor(b.ArrivedOn, cmp.Or(b.StoppedOn, core.MaxDate)) && !p.leftRoomFor(b.Booking, x) {
 			x.Days.To = b.ArrivedOn
 		}
 	}
 	return x.Days
+}
+
+func (p *GuestPlan) leftRoomFor(booking core.ID, x core.Arrangement) bool {
+	return slices.ContainsFunc(p.Whereabouts().Elsewhere(booking), func(away guests.Away) bool { return away.Said == x.Said && !x.Said.IsZero() })
+}
+
+// LeftForGood returns the night since which the guest has lived elsewhere, if that lasts until a booking's end. Otherwise it is zero.
+func (p *GuestPlan) LeftForGood(booking core.ID, ends core.Date) core.Date {
+	tonight := p.now.Date()
+	var absence core.Range
+	for _, away := range p.Whereabouts().Elsewhere(booking) {
+		switch {
+		case away.Nights.From <= absence.To:
+			absence.To = max(absence.To, away.Nights.To)
+		case away.Nights.From <= tonight:
+			absence = away.Nights
+		}
+	}
+	if absence.To <= tonight || absence.To < ends {
+		return 0
+	}
+	return absence.From
 }
 
 // heldBeds returns the bookings that provide or provided a bed, in the order of their nights. Some may be stopped.

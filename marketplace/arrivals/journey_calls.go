@@ -65,6 +65,15 @@ func (j *Journey) IsHost(person core.ID) bool {
 	return !person.IsZero() && slices.ContainsFunc(j.plan.beds, func(b JourneyBed) bool { return b.Host == person && b.mayBeUsed() })
 }
 
+// hasLeftHost reports whether the guest stayed with someone, and now lives elsewhere.
+func (j *Journey) hasLeftHost(person core.ID) bool {
+	if person.IsZero() {
+		return false
+	}
+	left := j.plan.Whereabouts().LeftHost(person)
+	return !left.IsZero() && left <= j.Today
+}
+
 // HasBedOutside reports whether tonight is arranged outside Settle, and they have not left that bed for a room.
 func (j *Journey) HasBedOutside() bool {
 	a := j.plan.arrival

@@ -81,6 +81,9 @@ func CopiesDue(v command.View, a *core.Arrival) ([]core.Draft, error) {
 	if err != nil || len(due) > 0 || !sys.Reachable(a.Pastoral()) || (core.Actor{Org: p.Org, Roles: p.Roles}).Speaks(a.Facts.Org) {
 		return due, err
 	}
+	if isOldHost, err := guests.HasNewsEnded(v, a.ID, guests.Tie{Person: p.ID}); isOldHost || err != nil {
+		return nil, err
+	}
 	to = readerOf(sys, p.ID)
 	if withheld, err = withheldFrom(v, a, p.ID); err != nil {
 		return nil, err

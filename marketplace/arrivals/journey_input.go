@@ -16,10 +16,8 @@ type JourneyBed struct {
 
 	Stopped     bool      // so the guest must not be sent there
 	StoppedOn   core.Date // if they are staying there
-	Accepted    core.Instant
 	Outcode     string
 	RentChanged core.Instant
-	Host        core.ID
 	Home        core.ID // zero if the room has no address
 	News        BedNews
 }

@@ -133,7 +133,9 @@ func (p *planner) unseal() (err error) {
 	lead.Gone = lead.Named && !members.CanLead(sys, lead.Person, p.Org, p.Today)
 	for role, m := range p.Team {
 		p.noteName(m.Person)
-		if !m.Gone && sys.Reachable(m.Person) && !slices.Contains(p.in.KeptAway, m.Person) {
+		isKeptAway := slices.Contains(p.in.KeptAway, m.Person)
+		isOldHost := core.TeamRole(role) == core.TeamPastoral && p.hasLeftHost(m.Person) // who hears no more of the guest
+		if !m.Gone && sys.Reachable(m.Person) && !isKeptAway && !isOldHost {
 			p.reachable[role] = m.Person
 		}
 	}

@@ -8,6 +8,8 @@ import "settle.example/settle/marketplace/core"
 // KnownLeavingDate returns the day that the records give for the end of a stay, or zero if someone must be asked.
 func KnownLeavingDate(b *core.Booking, today core.Date) core.Date {
 	switch {
+	case !b.FirstDeparture(core.ID{}).IsZero(): // the records give 2 days
+		return 0
 	case !b.LeftOn.IsZero():
 		return b.LeftOn
 	case b.Dates.To == today:

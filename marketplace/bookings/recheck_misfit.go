@@ -83,6 +83,11 @@ func briefOnNeeds(v command.View, r *core.Room, b *core.Booking) ([]core.Draft, 
 	if _, _, err := OnSide(v, b.ID, core.SideGuest); err != nil {
 		return nil, err
 	}
+	for _, guest := range b.Guests() {
+		if isOldHost, err := guests.HasNewsEnded(v, guest, guests.TieOfStay(r)); isOldHost || err != nil {
+			return nil, err
+		}
+	}
 	sent, err := v.Opened(b.NamesIn())
 	if err != nil {
 		return nil, err

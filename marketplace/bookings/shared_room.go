@@ -33,8 +33,9 @@ func (c RemoveGuest) Decide(v command.View) ([]core.Draft, error) {
 		}
 		fact.OwnHome = c.OwnHome || was.OwnHome
 	}
+	_, isDisputed := b.ChangedDeparture(c.Arrival) // so the same date is a decision
 	switch {
-	case was != nil && *was == *fact:
+	case was != nil && *was == *fact && !isDisputed:
 		return nil, nil
 	case was == nil && len(b.Guests()) == 1:
 		return nil, command.SuggestInstead(v, core.Errorf(core.Refused, "This is the only guest on the booking."), append(endings(b, core.ReasonPlansChanged),

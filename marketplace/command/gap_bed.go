@@ -20,6 +20,11 @@ type PlannedBed struct {
 	Ended     core.Instant
 	Out       GapCause // why its room is unavailable: suspended, or the host has left
 	Shared    bool     // other guests are on it too
+
+	Host          core.ID // zero if the room has none who is a member
+	Accepted      core.Instant
+	FirstLeft     core.Date // see [core.Booking.FirstDeparture]
+	ArrivalPutOff bool      // see [core.Booking.ArrivalWasPutOff]
 }
 
 // BeganBeforeLanding reports whether the landing has moved to after the recorded arrival, which may have been assumed.

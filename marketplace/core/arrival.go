@@ -401,6 +401,7 @@ type Arrangement struct {
 	Gap  GapKind
 	Days Range // nights with a bed; for the others the day of the landing, so that it lapses when the flight moves
 	Said Ref
+	At   Instant // when it was recorded
 }
 
 func (a *Arrival) takeStep(e *Entry, fact *ArrivalStep) (Outcome, string) {
@@ -415,7 +416,7 @@ func (a *Arrival) takeStep(e *Entry, fact *ArrivalStep) (Outcome, string) {
 		if !fact.Days.Valid() {
 			return Void, "invalid"
 		}
-		a.Arranged = newest(append(a.Arranged, Arrangement{kind, fact.Days, e.Ref}), maxArrangements)
+		a.Arranged = newest(append(a.Arranged, Arrangement{kind, fact.Days, e.Ref, e.Clock.Instant()}), maxArrangements)
 		if kind == GapPickup {
 			a.taxiSince = e.Clock.Instant()
 		}

@@ -58,6 +58,7 @@ type Booking struct {
 
 	Undo          stayUndo
 	reports       stayReports
+	first         firstWords
 	withdrawnLate Step // a withdrawal that was written before its computer had heard of the confirmation
 
 	RentChangedAt Instant     `json:"-"`

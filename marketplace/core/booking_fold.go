@@ -1,6 +1,9 @@
 package core
 
-import "slices"
+import (
+	"cmp"
+	"slices"
+)
 
 // applyLifecycle applies the entries that follow a booking's creation. It checks each transition against the state at the
 // entry's time, so an entry written after a deadline is void whenever it arrives.
@@ -102,6 +105,8 @@ func (f *roomFold) act(e *Entry, booking ID, side Side, do func(*Booking, Actor)
 		return Void, why
 	}
 	b.noteEnd(e.Fact, guest)
+	isOwnHome := actor.Person == cmp.Or(f.room.Facts.Host, f.room.Owner)
+	f.keepFirstWords(e, b, recorder{person: actor.Person, leads: guest, hosts: isOwnHome})
 	f.dateNights(e, b)
 	return Applied, ""
 }

@@ -40,15 +40,65 @@ func (b *Booking) DisputedDeparture() (StayReport, bool) {
 	return b.reports.left, b.reports.left.differsFrom(b.LeftOn) && b.dueToLeave(b.LeftOn)
 }
 
-// ArrivalOverrules reports whether a device needs a note to record the booked first day, because a report would outlast
-// a plain record.
-func (b *Booking) ArrivalOverrules(on Date, by DeviceID) bool {
-	return b.DueToCome(on) && b.reports.came.outlasts(on, b.ArrivedOn, by)
+// ChangedDeparture returns a departure that the host's side has since undone or made later, if no lead has decided about
+// it. guest is someone who was taken off a shared booking, or zero for the whole booking.
+func (b *Booking) ChangedDeparture(guest ID) (FirstWord, bool) {
+	counted := b.LeftOn
+	if !guest.IsZero() {
+		counted = b.sharerLeftOn(guest)
+	}
+	for _, was := range b.first.left {
+		isLater := counted.IsZero() || counted > was.On
+		if was.guest == guest && !was.ChangedBy.IsZero() && isLater {
+			return was, true
+		}
+	}
+	return FirstWord{}, false
 }
 
-// DepartureOverrules is [Booking.ArrivalOverrules] for the booked last day.
+// hasUndoneDeparture reports whether the host's side has undone a departure, and no lead has decided about that.
+func (b *Booking) hasUndoneDeparture() bool {
+	_, isChanged := b.ChangedDeparture(ID{})
+	isPutBack := func(guest ID) bool {
+		_, isChanged := b.ChangedDeparture(guest)
+		return isChanged
+	}
+	return isChanged && b.LeftOn.IsZero() || slices.ContainsFunc(b.Guests(), isPutBack)
+}
+
+// FirstDeparture returns the earliest day on which someone recorded that a guest left, if a later day or none is counted
+// and no lead has decided between them. Otherwise it is zero.
+func (b *Booking) FirstDeparture(guest ID) Date {
+	var days []Date
+	for _, whose := range []ID{{}, guest} {
+		if was, isChanged := b.ChangedDeparture(whose); isChanged {
+			days = append(days, was.On)
+		}
+	}
+	if report, isDisputed := b.DisputedDeparture(); isDisputed && report.On < b.LeftOn {
+		days = append(days, report.On)
+	}
+	if len(days) == 0 {
+		return 0
+	}
+	return slices.Min(days)
+}
+
+// ArrivalWasPutOff reports whether the host's side has undone a recorded arrival or made it later.
+func (b *Booking) ArrivalWasPutOff() bool { return !b.first.came.ChangedBy.IsZero() }
+
+// ArrivalOverrules reports whether a device needs a note to record a first day, because an earlier record would outlast
+// a plain one.
+func (b *Booking) ArrivalOverrules(on Date, by DeviceID) bool {
+	keepsUndoing := on == b.ArrivedOn && b.hasUndoneDeparture()
+	return keepsUndoing || b.DueToCome(on) && b.reports.came.outlasts(on, b.ArrivedOn, by)
+}
+
+// DepartureOverrules is [Booking.ArrivalOverrules] for the last day.
 func (b *Booking) DepartureOverrules(on Date, by DeviceID) bool {
-	return b.dueToLeave(on) && b.reports.left.outlasts(on, b.LeftOn, by)
+	_, isChanged := b.ChangedDeparture(ID{})
+	keepsChange := on == b.LeftOn && isChanged
+	return keepsChange || b.dueToLeave(on) && b.reports.left.outlasts(on, b.LeftOn, by)
 }
 
 func (r StayReport) outlasts(booked, counted Date, by DeviceID) bool {

@@ -6,6 +6,7 @@ import (
 
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/volunteers"
@@ -110,7 +111,15 @@ func volunteerBriefsDue(v command.View, o *core.Offer) (due []core.Draft, err er
 		if err != nil {
 			return nil, err
 		}
-		if readable && replaceable && (!owed.IsZero() || volunteers.IsBriefOutOfDate(v, o, shared, fields)) {
+		isDue := readable && replaceable && (!owed.IsZero() || volunteers.IsBriefOutOfDate(v, o, shared, fields))
+		if !isDue {
+			continue
+		}
+		isOldHost, err := guests.HasNewsEnded(v, a.ID, guests.TieOfHelp(o, p))
+		if err != nil {
+			return nil, err
+		}
+		if !isOldHost {
 			due = append(due, core.Draft{
 				Fact:    &core.PartyBriefed{Of: o.ID, About: p.ID, People: []core.ID{a.ID}, For: cmp.Or(owed, replacement), Changes: a.Changes},
 				Private: volunteers.SealForPairing(o, p.Facts.GuestOrg, fields), DeleteAfter: p.AskedAt.Date() + volunteers.PairingKept,

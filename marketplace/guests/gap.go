@@ -21,7 +21,8 @@ func BedOf(r *core.Room, sys *core.System, b *core.Booking) command.PlannedBed {
 	return command.PlannedBed{
 		Booking: b.ID, State: b.State, Deadline: b.Lapses(), Dates: b.Dates, LeftOn: b.LeftOn, By: b.By, Reason: b.Reason, Ended: b.EndedAt,
 		Room: r.ID, ArrivedOn: b.ArrivedOn, Out: RoomOut(r.State, sys.HasLeft(r.HostPerson(), core.RoleHost)),
-		Shared: len(b.Guests()) > 1,
+		Shared: len(b.Guests()) > 1, Host: r.HostPerson(), Accepted: max(b.AcceptedAt, b.ConsentAt),
+		FirstLeft: b.FirstDeparture(core.ID{}), ArrivalPutOff: b.ArrivalWasPutOff(),
 	}
 }
 

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/notice"
 	"settle.example/settle/marketplace/payment"
 )
@@ -14,12 +15,16 @@ import (
 func (p *Pack) readEnded(ctx context.Context, from Source) error {
 	guest := p.Arrival.Arrival
 	for _, b := range p.Arrival.Bookings {
-		isCurrent := b.LeftOn.IsZero() && p.Journey.CountsOn(b.Booking)
+		var unrecordedEnd core.Date
+		if left := p.Journey.Plan().LeftForGood(b.Booking, b.Dates.To); b.LeftOn.IsZero() && left < b.Dates.To {
+			unrecordedEnd = left
+		}
+		isCurrent := b.LeftOn.IsZero() && unrecordedEnd.IsZero() && p.Journey.CountsOn(b.Booking)
 		continues := b.LeftOn == b.Dates.To && slices.ContainsFunc(p.stays, func(s stay) bool { return s.Room == b.Room && s.Dates.From == b.LeftOn })
 		if b.ArrivedOn.IsZero() || isCurrent || !continues && b.Dates.To+notice.DepartureDays < p.Journey.Today {
 			continue
 		}
-		s, err := readStay(ctx, from, b, guest, 0)
+		s, err := readStay(ctx, from, b, guest, unrecordedEnd)
 		if err != nil {
 			return err
 		}

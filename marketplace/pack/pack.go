@@ -173,6 +173,7 @@ func readPlans(ctx context.Context, from Source, arrival core.ID, now time.Time)
 		switch plan := p.Journey.Plan(); {
 		case !slices.ContainsFunc(plan.OpenBeds(), func(x arrivals.JourneyBed) bool { return x.Booking == b.Booking }):
 			p.stoppedStays = append(p.stoppedStays, s)
+		case !plan.LeftForGood(b.Booking, b.Dates.To).IsZero(): // see readEnded
 		case slices.ContainsFunc(plan.Runs(), s.provides):
 			p.stays = append(p.stays, s)
 		}

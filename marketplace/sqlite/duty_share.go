@@ -39,6 +39,8 @@ type sharing struct {
 	ends                                 core.Date
 	details                              int64 // the arrival's last entry, if a host is to have their details
 
+	agreement core.ID // about may be a copy's own ID instead
+
 	readerOrg string // without a reader: the copy is for the leads who manage the room
 
 	node   core.DeviceID // for a release: the copy is for this computer to email
@@ -86,6 +88,7 @@ func (d *shareDuties) Duties(v command.View) (due []core.Draft, _ error) {
 		return nil, err
 	}
 	for _, s := range rows {
+		s.agreement = s.about
 		if !a.sys.Reachable(s.reader) || s.reader == me.Person || d.leavesToOthers(s, me.Person) {
 			continue
 		}
@@ -93,7 +96,7 @@ func (d *shareDuties) Duties(v command.View) (due []core.Draft, _ error) {
 		if err != nil {
 			return nil, err
 		}
-		guest, err := d.guestsDetails(v, s, core.FieldPhone, core.FieldFlight, core.FieldTerminal)
+		guest, err := d.guestsDetails(a, v, s, core.FieldPhone, core.FieldFlight, core.FieldTerminal)
 		if err != nil {
 			return nil, err
 		}
@@ -159,7 +162,7 @@ func (d *shareDuties) leadsNumber(a *asking, v command.View, s sharing) ([]core.
 	return d.share(s, lead.person, source, func() (map[core.Field]string, error) { return v.Opened(source) }, core.FieldPhone)
 }
 
-func (d *shareDuties) guestsDetails(v command.View, s sharing, wanted ...core.Field) ([]core.Draft, error) {
+func (d *shareDuties) guestsDetails(a *asking, v command.View, s sharing, wanted ...core.Field) ([]core.Draft, error) {
 	if s.details == 0 {
 		return nil, nil
 	}
@@ -168,6 +171,9 @@ func (d *shareDuties) guestsDetails(v command.View, s sharing, wanted ...core.Fi
 		return nil, err
 	}
 	return d.share(s, s.arrival, source, func() (map[core.Field]string, error) {
+		if isOldHost, err := a.hasNewsEnded(d.ctx, s.agreement, s.arrival); isOldHost || err != nil {
+			return nil, err
+		}
 		arrival, err := v.Arrival(s.arrival)
 		if err != nil {
 			return nil, err

@@ -87,7 +87,8 @@ type namedGuest struct {
 	place   int
 }
 
-// correctedNames drafts the copies for every host who was given some guests' names, however the booking ended.
+// correctedNames drafts the copies for every host who was given some guests' names, however the booking ended,
+// unless the guest has left their home.
 func (d *shareDuties) correctedNames(a *asking, guests []core.ID) (due []core.Draft, _ error) {
 	rows, err := collect(d.ctx, a, `SELECT b.id, b.host, b.host_org, p.arrival, v.lead, b.lead, b.guest_org, b.ends, v.last_entry,
 			b.began_entry, p.place
@@ -117,8 +118,11 @@ func (d *shareDuties) correctedName(a *asking, g namedGuest) ([]core.Draft, erro
 	if err != nil || core.SubjectOf(source) == g.arrival {
 		return nil, err
 	}
-	g.about = nameCopyID(g.about)
+	g.agreement, g.about = g.about, nameCopyID(g.about)
 	return d.share(g.sharing, g.arrival, source, func() (map[core.Field]string, error) {
+		if isOldHost, err := a.hasNewsEnded(d.ctx, g.agreement, g.arrival); isOldHost || err != nil {
+			return nil, err
+		}
 		request, err := a.opened(d.ctx, g.request)
 		sent := namesIn(request)
 		if err != nil || g.place >= len(sent) {

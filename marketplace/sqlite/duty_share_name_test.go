@@ -87,7 +87,7 @@ func TestCorrectedNameDoesNotGetRoundAStop(t *testing.T) {
 	}
 }
 
-func TestCorrectedGuestNameReachesABookingThatIsOver(t *testing.T) {
+func TestCorrectedGuestNameReachesABookingThatNeverBegan(t *testing.T) {
 	for name, end := range map[string]func(*storetest.KeptAway){
 		"declined": func(k *storetest.KeptAway) {
 			room := storetest.AddRoom(t, k.Hana, k.Clock, 0)
@@ -109,11 +109,15 @@ func TestCorrectedGuestNameReachesABookingThatIsOver(t *testing.T) {
 		k := storetest.NewKeptAway(t, core.RoleHost)
 		end(k)
 		k.Do(k.Lead, arrivals.EditPersonal{Arrival: k.Guest, Edit: func(p *core.Personal) { p.Family, p.Phone = "Cruz", storetest.ChangedPhone }})
-		expect.Equal(t, storetest.Must(k.Hana.BookingDetail(t.Context(), k.WithHana)).Guest, "Ada Cruz", name)
+		want := "Ada Cruz"
+		if name == "ended early" { // an old host learns nothing new
+			want = "Ada Guest"
+		}
+		expect.Equal(t, storetest.Must(k.Hana.BookingDetail(t.Context(), k.WithHana)).Guest, want, name)
 		expect.Equal(t, strings.Contains(k.Pages(k.Hana), storetest.ChangedPhone), false, name)
 		k.StopHana()
 		renameGuest(k, "Santos")
-		expect.Equal(t, storetest.Must(k.Hana.BookingDetail(t.Context(), k.WithHana)).Guest, "Ada Cruz", name)
+		expect.Equal(t, storetest.Must(k.Hana.BookingDetail(t.Context(), k.WithHana)).Guest, want, name)
 	}
 }
 

@@ -83,7 +83,7 @@ func (r release) mayReach(to notice.Reach) bool {
 }
 
 func (d *shareDuties) release(a *asking, v command.View, s sharing) (due []core.Draft, err error) {
-	agreement := s.about
+	s.agreement = s.about
 	to, err := d.reachOfReader(a, v, &s)
 	if err != nil {
 		return nil, err
@@ -92,9 +92,9 @@ func (d *shareDuties) release(a *asking, v command.View, s sharing) (due []core.
 	if s.flight {
 		wanted = append(wanted, core.FieldFlight, core.FieldTerminal)
 	}
-	guests, err := a.expectedGuests(d.ctx, agreement)
+	guests, err := a.expectedGuests(d.ctx, s.agreement)
 	for i, g := range guests {
-		r, err := a.releaseFor(v, agreement, g.org, to)
+		r, err := a.releaseFor(v, s.agreement, g.org, to)
 		if err != nil {
 			return nil, err
 		}
@@ -103,7 +103,7 @@ func (d *shareDuties) release(a *asking, v command.View, s sharing) (due []core.
 		}
 		s.about, s.node, s.arrival, s.named, s.asked, s.org, s.details = r.id, to.Node.Device, g.arrival, g.named, g.asked, g.org, g.last
 		var lead []core.Draft
-		details, err := d.guestsDetails(v, s, wanted...)
+		details, err := d.guestsDetails(a, v, s, wanted...)
 		if err == nil && i == 0 {
 			lead, err = d.leadsNumber(a, v, s)
 		}

@@ -173,7 +173,7 @@ func (c *chooser) decide() {
 			c.readNext()
 		}
 		c.undecided = slices.DeleteFunc(c.undecided, func(e *bodiedEntry) bool {
-			allowed := c.allows(e)
+			allowed := c.allows(e) && !c.isLateCopy(e.entry)
 			if allowed {
 				c.choose(e)
 			}
@@ -201,7 +201,7 @@ func (c *chooser) choose(e *bodiedEntry) {
 		c.follow(keyOf(id))
 	}
 	switch f := e.entry.Fact.(type) {
-	case *core.MessageSent:
+	case *core.MessageSent, *core.ArrivalRecorded, *core.ArrivalChanged, *core.TeamNamed:
 		c.follow(keyOf(id))
 	case *core.StayImported:
 		c.stays[f.Stay] = true

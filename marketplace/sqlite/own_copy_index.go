@@ -107,8 +107,8 @@ func recordsBringing(fact core.Fact) []core.ID {
 		return append([]core.ID{f.Stay, cmp.Or(f.Host, f.Room)}, f.People...)
 	case *core.LeadsNoted:
 		return []core.ID{f.Thread}
-	case *core.ContactShared:
-		return []core.ID{f.About}
+	case *core.ContactShared: // a correction has an About of its own
+		return []core.ID{f.About, core.SubjectOf(f.Source)}
 	case *core.MessageSent:
 		return []core.ID{f.Booking, core.SubjectOf(f.Letter)}
 	case *core.MessageRead:

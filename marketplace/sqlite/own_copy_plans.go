@@ -72,6 +72,9 @@ func (c *copier) planDue(g openAgreement) ([]core.Draft, error) {
 	var lastDay core.Date
 	var err error
 	if g.isStay {
+		if isOldHost, err := c.hasNewsEnded(c.ctx, g.About, g.Guest); isOldHost || err != nil {
+			return nil, err
+		}
 		isNeeded, err = c.readHostsPlan(&now)
 	} else {
 		// An earlier copy may name the guest's other record, from before a merge. Its turn must not outlive the search.

@@ -137,7 +137,7 @@ func (c *chooser) allowsStatement(e *bodiedEntry) bool {
 	case *core.LeadsNoted:
 		return c.allowsNote(e, f)
 	case *core.ContactShared:
-		return c.mine[f.About] || c.isSealedToHer(e)
+		return c.mine[f.About] || c.held[core.SubjectOf(f.Source)] && c.isSealedToHer(e)
 	case *core.VolunteerDescribed:
 		return c.mine[f.Person] || c.helpers[f.Person]
 	case *core.VersionSeen:

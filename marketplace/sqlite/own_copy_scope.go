@@ -1,12 +1,13 @@
 package sqlite
 
 import (
+	"cmp"
 	"context"
-	"errors"
-	"math"
 	"slices"
 
+	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 )
 
 // owners says whose each computer is. It includes removed ones, and any that share an invitation.
@@ -74,7 +75,9 @@ type ownScope struct {
 	keys   []core.DeviceID // that one, and those that the computer had before
 
 	mine        map[core.ID]bool         // her records as a member, and her homes, rooms, offers, bookings and pairings
-	guestsUntil map[core.ID]core.Instant // when her last agreement with each guest ended; zero if she only wrote about them
+	guestsUntil map[core.ID]core.Instant // when her last agreement with each guest ended, or they left her home; zero if she only wrote about them
+	oldGuests   map[core.ID]bool         // those who have left her home, or are going to
+	briefsUntil map[core.ID]core.Instant // when they do, by booking or pairing
 	supported   map[core.ID]bool         // the guests whose pastoral contact she is, and their bookings and pairings
 	listings    map[core.ID][]core.ID    // the homes, rooms and offers of those, with what is other people's in each
 	helpers     map[core.ID]bool         // the hosts and volunteers of those
@@ -86,17 +89,11 @@ const (
 	herOffers = "SELECT offer FROM offer WHERE volunteer IN " + myPeople
 )
 
-// latestEnd is when guest p's stay in booking b is over, whatever its host records or leaves unrecorded: after its last
-// day, or once the guest is due in another room.
-const latestEnd = `min((b.ends + 1) * 86400, ifnull((SELECT min(max(next.confirmed_at, next.starts * 86400))
-	FROM booking_person same CROSS JOIN booking next ON next.booking = same.booking
-	WHERE same.arrival = p.arrival AND same.left_on IS NOT 0 AND next.starts > b.starts AND next.starts < b.ends
-		AND next.state IN ({booking: confirmed, arrived, completed, ended_early, moved})), ?2))`
-
 func (a *asking) scopeOf(ctx context.Context, person core.ID, device core.DeviceID) (*ownScope, error) {
 	s := &ownScope{
 		reader: person, device: device,
 		mine: map[core.ID]bool{}, supported: map[core.ID]bool{}, listings: map[core.ID][]core.ID{}, helpers: map[core.ID]bool{},
+		guestsUntil: map[core.ID]core.Instant{}, briefsUntil: map[core.ID]core.Instant{}, oldGuests: map[core.ID]bool{},
 	}
 	if !device.IsZero() {
 		s.keys = append(a.sys.EarlierKeys(device), device)
@@ -123,38 +120,96 @@ func (s *ownScope) findOwn(ctx context.Context, a *asking) error {
 	for _, id := range records {
 		s.mine[id] = true
 	}
-	// A correction ends an agreement again, so the time of that entry only counts up to the agreement's last day.
-	s.guestsUntil, err = collectMap[core.ID, core.Instant](ctx, a, `SELECT arrival, max(until) FROM (
-		SELECT p.arrival, CASE WHEN b.state = {booking: draft} THEN 0
-			WHEN p.left_on IS NOT NULL THEN max(b.asked_at, min(b.guests_at, (p.left_on + 1) * 86400, `+latestEnd+`))
-			WHEN b.state IN ({booking: confirmed, arrived, conflict}) THEN max(b.asked_at, b.confirmed_at, `+latestEnd+`)
-			ELSE max(b.deadline, b.asked_at, min(b.ended_at, (iif(b.left_on > 0, b.left_on, b.ends) + 1) * 86400, `+latestEnd+`)) END AS until
-		FROM booking b CROSS JOIN booking_person p ON p.booking = b.booking WHERE b.room IN (`+herRooms+`)
-		UNION ALL SELECT p.arrival, CASE p.state WHEN {pairing: accepted} THEN ?2 WHEN {pairing: asked} THEN p.deadline
-			ELSE min((SELECT max(e.clock >> 16) / 1000 FROM entry e WHERE e.aggregate = p.offer AND instr(e.body, p.id)),
-				max(p.deadline, p.answered_at, p.called_off, (p.finished_on + 1) * 86400)) END
-		FROM pairing p WHERE p.offer IN (`+herOffers+`)) GROUP BY arrival`, []any{people, int64(math.MaxInt64)})
-	return err
+	return s.findGuests(ctx, a, people)
 }
 
-func (s *ownScope) findSupported(ctx context.Context, a *asking) error {
-	guests, err := a.ids(ctx, "SELECT id FROM arrival WHERE pastoral = ?", s.reader)
-	if err != nil || len(guests) == 0 {
-		return err
+// agreementEnds lists each guest of the bookings and pairings of the people in ?1. ?2 is the end of time.
+//
+// A stay is over after its last day, whatever its host records or leaves unrecorded. A correction ends an agreement again,
+// so the time of that entry only counts up to the agreement's last day.
+const agreementEnds = `SELECT b.id, p.arrival, iif(b.confirmed_at > 0, 0, b.asked_at), 0, 0, max(b.asked_at, b.confirmed_at),
+		CASE WHEN b.state = {booking: draft} THEN 0
+			WHEN p.left_on IS NOT NULL THEN min(b.guests_at, (p.left_on + 1) * 86400, (b.ends + 1) * 86400)
+			WHEN b.state IN ({booking: confirmed, arrived, conflict}) THEN (b.ends + 1) * 86400
+			ELSE max(b.deadline, min(b.ended_at, (iif(b.left_on > 0, min(b.left_on, b.ends), b.ends) + 1) * 86400)) END
+	FROM booking b CROSS JOIN booking_person p ON p.booking = b.booking WHERE b.room IN (` + herRooms + `)
+	UNION ALL SELECT p.id, p.arrival, p.asked_at, o.kind, p.at, p.asked_at,
+		CASE p.state WHEN {pairing: accepted} THEN ?2 WHEN {pairing: asked} THEN p.deadline
+			ELSE min((SELECT max(e.clock >> 16) / 1000 FROM entry e WHERE e.aggregate = p.offer AND instr(e.body, p.id)),
+				max(p.deadline, p.answered_at, p.called_off, (p.finished_on + 1) * 86400)) END
+	FROM pairing p CROSS JOIN offer o ON o.offer = p.offer WHERE p.offer IN (` + herOffers + `)`
+
+// findGuests works out until when she gets each guest's record.
+func (s *ownScope) findGuests(ctx context.Context, a *asking, people string) error {
+	type agreement struct {
+		id, guest    core.ID
+		tie          guests.Tie
+		agreed, ends core.Instant
 	}
-	agreements, err := a.ids(ctx, `SELECT b.id FROM booking_person p CROSS JOIN booking b ON b.booking = p.booking WHERE p.arrival IN `+myPeople+`
-		UNION SELECT id FROM pairing WHERE arrival IN `+myPeople, list(guests))
+	all, err := collect(ctx, a, agreementEnds, []any{people, command.EndOfTime}, func(g *agreement) []any {
+		return []any{&g.id, &g.guest, &g.tie.Asked, &g.tie.Help, &g.tie.Meeting, &g.agreed, &g.ends}
+	})
 	if err != nil {
 		return err
 	}
-	for _, id := range slices.Concat(guests, agreements) {
+	for _, g := range all {
+		g.tie.Person = s.reader
+		newsEnds, err := guests.NewsEnds(trialView{ctx, a}, g.guest, g.tie)
+		if err != nil {
+			return err
+		}
+		until := max(g.agreed, min(g.ends, newsEnds-1))
+		s.guestsUntil[g.guest] = max(s.guestsUntil[g.guest], until)
+		if newsEnds != command.EndOfTime {
+			s.oldGuests[g.guest] = true
+			s.briefsUntil[g.id] = min(cmp.Or(s.briefsUntil[g.id], until), until)
+		}
+	}
+	return nil
+}
+
+// withoutOldGuests leaves out those who have stayed with her and now live elsewhere.
+func (s *ownScope) withoutOldGuests(ctx context.Context, a *asking, all []core.ID) (rest []core.ID, _ error) {
+	for _, guest := range all {
+		hasLeft, err := guests.HasNewsEnded(trialView{ctx, a}, guest, guests.Tie{Person: s.reader})
+		if err != nil {
+			return nil, err
+		}
+		if !hasLeft {
+			rest = append(rest, guest)
+		}
+	}
+	return rest, nil
+}
+
+func (s *ownScope) findSupported(ctx context.Context, a *asking) error {
+	named, err := a.ids(ctx, "SELECT id FROM arrival WHERE pastoral = ?", s.reader)
+	if err != nil {
+		return err
+	}
+	supported, err := s.withoutOldGuests(ctx, a, named)
+	if err != nil || len(supported) == 0 {
+		return err
+	}
+	agreements, err := a.ids(ctx, `SELECT b.id FROM booking_person p CROSS JOIN booking b ON b.booking = p.booking WHERE p.arrival IN `+myPeople+`
+		UNION SELECT id FROM pairing WHERE arrival IN `+myPeople, list(supported))
+	if err != nil {
+		return err
+	}
+	for _, id := range slices.Concat(supported, agreements) {
 		s.supported[id] = true
 	}
 	sharers, err := a.ids(ctx, "SELECT p.arrival FROM booking b CROSS JOIN booking_person p ON p.booking = b.booking WHERE b.id IN "+myPeople, list(agreements))
-	for _, sharer := range sharers {
-		s.guestsUntil[sharer] = math.MaxInt64
+	if err != nil {
+		return err
 	}
-	return errors.Join(err, s.findListings(ctx, a, list(agreements)))
+	if sharers, err = s.withoutOldGuests(ctx, a, sharers); err != nil {
+		return err
+	}
+	for _, sharer := range sharers {
+		s.guestsUntil[sharer] = command.EndOfTime
+	}
+	return s.findListings(ctx, a, list(agreements))
 }
 
 // findListings finds the listings of some bookings and pairings.

@@ -254,7 +254,7 @@ func tasksMayDiffer(c *colleague, full, partial today.Agenda) bool {
 var (
 	// mayDiffer matches what a partial copy is meant to lack.
 	mayDiffer = regexp.MustCompile(strings.Join([]string{
-		// Changes to a guest's landing, lead or trust after her booking or pickup has ended.
+		// Changes to a guest's landing, lead or trust after her booking or pickup has ended, or she has left that home.
 		`^PastPlan\.(Guests\.|Lead|FirstNight\.)`, `^Past(Other)?BookingDetail\.(Fold\.Dues|RTRFrom)`, `^PastConversation\.Reader$`, `^PastBriefingFor\.Readers$`,
 		`^Past(WhoPays|Plan\.Stay)\.(Days\.MovesIn|Arrives\.)`,
 		// For a pastoral contact, how busy their guest's volunteer or room is with other people.
@@ -388,14 +388,15 @@ func (w *week) answersOf(c *colleague, s *sqlite.Store) (all []answer) {
 		ask(map[bool]string{true: "OfferDetail", false: "OtherOffer"}[w.person(o.Facts.Volunteer) == c])(s.OfferDetail(ctx, o.ID))
 	}
 	for _, b := range where(w.stays(), func(b weekStay) bool { return b.State != core.StateDraft }) {
-		past := pastUnless(b.StateAt(w.now()).Open())
+		hasLeft := func(guest core.ID) bool { return w.hostOf(b.room) == c && w.hasLeftHomeOf(c, guest) }
+		past := pastUnless(b.StateAt(w.now()).Open() && !slices.ContainsFunc(b.Guests(), hasLeft))
 		ask(past + map[bool]string{true: "BookingDetail", false: "OtherBookingDetail"}[w.hostOf(b.room) == c])(s.BookingDetail(ctx, b.ID))
 		isUnused := past != "" && b.ArrivedOn.IsZero() // HostRent still covers any rent
-		if !isUnused && (w.hostOf(b.room) == c || slices.ContainsFunc(b.Facts.People, func(id core.ID) bool { return w.guest(id).Pastoral() == c.id })) {
+		if !isUnused && (w.hostOf(b.room) == c || slices.ContainsFunc(b.Facts.People, func(id core.ID) bool { return w.supports(c, w.guest(id)) })) {
 			ask(past + "WhoPays")(s.WhoPays(ctx, b.ID))
 		}
 		if w.hostOf(b.room) == c && !isUnused {
-			ask(pastUnless(b.ArrivedOn.IsZero()) + "Plan")(s.Plan(ctx, b.ID)) // copies stop once a guest moves in
+			ask(pastUnless(b.ArrivedOn.IsZero() && past == "") + "Plan")(s.Plan(ctx, b.ID)) // copies stop once a guest moves in
 		}
 		if w.hostOf(b.room) == c {
 			ask("Thread")(s.Thread(ctx, b.ID))
@@ -409,11 +410,24 @@ func (w *week) answersOf(c *colleague, s *sqlite.Store) (all []answer) {
 		ask(pastUnless(isOpen) + "Plan")(s.Plan(ctx, p.ID))
 		ask("Thread")(s.Thread(ctx, p.ID))
 	}
-	for _, g := range where(w.guests, func(g *weekGuest) bool { return g.Pastoral() == c.id }) {
+	for _, g := range where(w.guests, func(g *weekGuest) bool { return w.supports(c, g) }) {
 		ask("ArrivalDetail")(s.ArrivalDetail(ctx, g.ID))
 		ask("Journey")(s.Journey(ctx, g.ID))
 	}
 	return all
+}
+
+// hasLeftHomeOf takes the rule on trust. TestAnOldHostLearnsNothingNew checks it against a model.
+func (w *week) hasLeftHomeOf(c *colleague, guest core.ID) (hasLeft bool) {
+	expect.NoError(w.t, c.store.WithView(w.t.Context(), func(v command.View) (err error) {
+		hasLeft, err = guests.HasNewsEnded(v, guest, guests.Tie{Person: c.id})
+		return err
+	}))
+	return hasLeft
+}
+
+func (w *week) supports(c *colleague, g *weekGuest) bool {
+	return g.Pastoral() == c.id && !w.hasLeftHomeOf(c, g.ID)
 }
 
 func pastUnless(isOpen bool) string {

@@ -15,7 +15,7 @@ var bookingColumnNames = []string{
 	"people", "starts", "ends", "week", "state", "deadline", "held_from", "held_to", "arrived_on", "left_on", "rtr_seen", "rtr_on", "via", "way_in_at",
 	"asked_at", "accepted_at", "confirmed_at", "ended_by", "reason", "ended_at", "news_at", "consent_at", "owner",
 	"guests_at", "room_changed", "disputed", "rent_at", "site", "calendar_at",
-	"corrected_at", "reinstated_until", "varied_at",
+	"corrected_at", "reinstated_until", "varied_at", "arrival_put_off",
 }
 
 var bookingProjection = newProjection("booking", "booking", bookingColumnNames...)
@@ -104,6 +104,8 @@ type bookingRows struct {
 	people  []core.ID
 	left    []core.GuestLeft
 	changes []row
+
+	firstLeft []core.Date // of each of people
 }
 
 // rowsOfBooking makes the rows of one of the room's bookings. It fails for a value that cannot be stored.
@@ -126,8 +128,11 @@ func rowsOfBooking(r *core.Room, b *core.Booking) (rows bookingRows, err error) 
 		len(b.RightToRent) > 0, oldestCheck(r, b), b.Via, b.WayInAt, b.RequestedAt, max(b.AcceptedAt, b.ConsentAt), b.ConfirmedAt,
 		b.By, b.Reason, b.EndedAt, news.At, b.ConsentAt, orNull(r.Owner), changed.At, r.ChangedSince(b), bookings.DisputeOf(b) != nil,
 		b.RentChangedAt, b.Facts.Site, b.PendingDates().Since,
-		b.Corrected.NightsAt, r.ReinstatedUntil(b), bookings.VariedAt(b),
+		b.Corrected.NightsAt, r.ReinstatedUntil(b), bookings.VariedAt(b), b.ArrivalWasPutOff(),
 	}}
+	for _, guest := range b.Facts.People {
+		rows.firstLeft = append(rows.firstLeft, b.FirstDeparture(guest))
+	}
 	for _, c := range b.Changes {
 		if !c.RentFrom.IsZero() && !b.CanTake(&c) {
 			continue
@@ -141,8 +146,8 @@ func rowsOfBooking(r *core.Room, b *core.Booking) (rows bookingRows, err error) 
 		return rows, err
 	}
 	all := append(make(row, 0, 36), rows.row...)
-	for _, id := range rows.people {
-		all = append(all, id)
+	for i, id := range rows.people {
+		all = append(all, id, rows.firstLeft[i])
 	}
 	for _, left := range rows.left {
 		all = append(all, left.Arrival, left.On, left.OwnHome)
@@ -155,7 +160,7 @@ func rowsOfBooking(r *core.Room, b *core.Booking) (rows bookingRows, err error) 
 }
 
 var (
-	sharerColumnNames = []string{"booking", "arrival", "place", "left_on", "own_home"}
+	sharerColumnNames = []string{"booking", "arrival", "place", "left_on", "own_home", "first_left"}
 	personInsert      = db.NewInsert("booking_person", sharerColumnNames...)
 	changeInsert      = db.NewInsert("change", "booking", "id", "side", "starts", "ends", "week", "rent_from", "state", "deadline")
 )
@@ -167,7 +172,7 @@ func (b *bookingRows) writeParts(t *tx, booking int64) error {
 			continue
 		}
 		leftOn, ownHome := leavingValues(b.left, id)
-		if err := t.queue(personInsert, booking, id[:], i, leftOn, ownHome); err != nil {
+		if err := t.queue(personInsert, booking, id[:], i, leftOn, ownHome, int64(b.firstLeft[i])); err != nil {
 			return err
 		}
 	}

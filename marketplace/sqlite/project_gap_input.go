@@ -99,7 +99,8 @@ func readAgreements(ctx context.Context, q querier, arrivals []core.ID) ([]agree
 
 const (
 	plannedBedColumns = `b.id, b.state, b.deadline, b.starts, b.ends, b.left_on, b.ended_by, b.reason, b.ended_at,
-		r.state, r.host_left, r.id, b.arrived_on, b.people > 1, p.left_on IS NOT NULL, p.left_on, p.own_home`
+		r.state, r.host_left, r.id, b.arrived_on, b.people > 1, p.left_on IS NOT NULL, p.left_on, p.own_home,
+		ifnull(b.host, b.owner), b.accepted_at, p.first_left, b.arrival_put_off`
 	plannedBedJoins = `CROSS JOIN booking b ON b.booking = p.booking CROSS JOIN room r ON r.room = b.room`
 )
 
@@ -117,6 +118,7 @@ func eachPlannedBed(ctx context.Context, q querier, query string, args []any, f 
 	columns := []any{
 		&row.index, &b.Booking, &b.State, &b.Deadline, &b.Dates.From, &b.Dates.To, &b.LeftOn, &b.By, &b.Reason, &b.Ended,
 		&row.room, &row.hostLeft, &b.Room, &b.ArrivedOn, &b.Shared, &row.isOff, &row.left.On, &row.left.OwnHome,
+		&b.Host, &b.Accepted, &b.FirstLeft, &b.ArrivalPutOff,
 	}
 	columns = append(columns, more...)
 	return q.each(ctx, query, args, func(scan scanner) error {

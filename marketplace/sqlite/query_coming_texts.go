@@ -130,15 +130,34 @@ func (a *asking) describeGuest(ctx context.Context, p *coming.Plan, g *coming.Gu
 	fields, err := a.personal(ctx, last)
 	waiting, private := false, len(fields) == 0 && p.Person != a.me.Person
 	if err == nil && len(fields) == 0 {
-		var source core.Ref
-		if source, err = refOfRow(ctx, a.querier, last); err == nil {
-			fields, waiting, err = a.sharedContact(ctx, p.ID, g.Arrival, source)
-		}
+		fields, waiting, err = a.hostsCopy(ctx, p.ID, g.Arrival, last)
 	}
 	g.Flight = coming.Detail{Text: fields[core.FieldFlight], Waiting: waiting, Private: private}
 	g.Phone = coming.Detail{Text: written.WithoutMistypedAbroad(fields[core.FieldPhone]), Waiting: waiting, Private: private}
 	g.Terminal = fields[core.FieldTerminal]
 	return err
+}
+
+// hostsCopy opens the copy of a guest's present details. An old host keeps her last one, because a gap would show the move.
+func (a *asking) hostsCopy(ctx context.Context, booking, guest core.ID, last int64) (_ map[core.Field]string, waiting bool, _ error) {
+	ends, err := a.newsEnds(ctx, booking, guest)
+	if err != nil {
+		return nil, false, err
+	}
+	source, err := refOfRow(ctx, a.querier, last)
+	if err != nil {
+		return nil, false, err
+	}
+	if ends <= a.now {
+		was, err := a.arrivalAsOf(ctx, guest, core.LastClockOf(ends-1))
+		if err != nil {
+			return nil, false, err
+		}
+		if was != nil {
+			source = was.Last
+		}
+	}
+	return a.sharedContact(ctx, booking, guest, source)
 }
 
 func (a *asking) describePassenger(ctx context.Context, p *coming.Plan, g *coming.Guest) error {

@@ -110,13 +110,12 @@ func (a *asking) bedsGiven(ctx context.Context, stopped map[int64]bool, ids []co
 	var bed arrivals.JourneyBed
 	var room int64
 	err := eachPlannedBed(ctx, a, `SELECT j.key, `+plannedBedColumns+`, r.supply = ?2, b.rtr_on > 0, b.way_in_at, r.home IS NULL, r.room,
-			b.accepted_at, r.outcode, b.rent_at, ifnull(b.host, b.owner), r.home, r.safety_dated = 0
+			r.outcode, b.rent_at, r.home, r.safety_dated = 0
 		FROM json_each(?1) j CROSS JOIN booking_person p ON p.arrival = unhex(j.value) `+plannedBedJoins+` ORDER BY b.id`,
 		[]any{list(ids), core.SupplyHome}, func(i int, planned command.PlannedBed) {
 			bed.PlannedBed, bed.Stopped = planned, stopped[room] && planned.LeftOn.IsZero()
 			all[ids[i]] = append(all[ids[i]], bed)
-		}, &bed.InHome, &bed.RightToRent, &bed.WayInAt, &bed.NoAddress, &room, &bed.Accepted, &bed.Outcode, &bed.RentChanged, &bed.Host, &bed.Home,
-		&bed.Undated)
+		}, &bed.InHome, &bed.RightToRent, &bed.WayInAt, &bed.NoAddress, &room, &bed.Outcode, &bed.RentChanged, &bed.Home, &bed.Undated)
 	for _, beds := range all {
 		for i := 0; i < len(beds) && err == nil; i++ {
 			if b := &beds[i]; b.Stopped && !b.ArrivedOn.IsZero() {

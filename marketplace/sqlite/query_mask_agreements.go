@@ -80,6 +80,7 @@ func (m *mask) freezeBooking(ctx context.Context, q querier, r *core.Room, old, 
 		leftOn, ownHome := leavingValues(old.GuestsLeft, guest)
 		m.oldSharers["left_on"] += when + literal(leftOn)
 		m.oldSharers["own_home"] += when + literal(ownHome)
+		m.oldSharers["first_left"] += when + literal(int64(old.FirstDeparture(guest)))
 	}
 	was, err := rowsOfBooking(r, old)
 	if err != nil {

@@ -19,20 +19,28 @@ type expectedGuest struct {
 	org                   string
 	last                  int64 // the arrival's last entry; zero for a colleague who lives here already
 	known                 bool  // they have stayed in this room
+	hasLeftThem           bool  // they lived with this host or volunteer, who hears no more of them
 }
 
 // expectedGuests leaves out those who are no longer coming.
 func (a *asking) expectedGuests(ctx context.Context, agreement core.ID) ([]expectedGuest, error) {
-	all, err := collect(ctx, a, `SELECT b.arrival, `+namedLead+`, b.lead, ifnull(v.org, b.guest_org), v.last_entry, b.known, b.place FROM (
+	all, err := collect(ctx, a, `SELECT b.arrival, `+namedLead+`, b.lead, ifnull(v.org, b.guest_org), v.last_entry, b.known, b.place,
+			EXISTS (SELECT 1 FROM booking_person x CROSS JOIN booking e ON e.booking = x.booking
+				WHERE x.arrival = b.arrival AND (e.starts <= ?2 OR e.arrived_on > 0)) FROM (
 			SELECT p.arrival, p.place, k.lead, k.guest_org, EXISTS (SELECT 1 FROM booking_person x CROSS JOIN booking e ON e.booking = x.booking
 				WHERE x.arrival = p.arrival AND e.room = k.room AND e.arrived_on > 0) AS known
 			FROM booking k CROSS JOIN booking_person p ON p.booking = k.booking WHERE k.id = ?1 AND p.left_on IS NULL
 			UNION ALL SELECT arrival, 0, lead, guest_org, 0 FROM pairing WHERE id = ?1
 		) b LEFT JOIN aggregate g ON g.subject = b.arrival LEFT JOIN arrival v ON v.arrival = g.id
-		WHERE v.closed = 0 OR b.arrival IN (SELECT id FROM colleague)`, []any{agreement},
+		WHERE v.closed = 0 OR b.arrival IN (SELECT id FROM colleague)`, []any{agreement, a.today},
 		func(g *expectedGuest) []any {
-			return []any{&g.arrival, &g.named, &g.asked, &g.org, &g.last, &g.known, &g.place}
+			return []any{&g.arrival, &g.named, &g.asked, &g.org, &g.last, &g.known, &g.place, &g.hasLeftThem}
 		})
+	for i := 0; i < len(all) && err == nil; i++ {
+		if g := &all[i]; g.hasLeftThem { // the query only knows that one of their stays has begun
+			g.hasLeftThem, err = a.hasNewsEnded(ctx, agreement, g.arrival)
+		}
+	}
 	slices.SortFunc(all, func(x, y expectedGuest) int { return x.place - y.place }) // SQLite is slow to sort so few
 	return all, err
 }
@@ -44,7 +52,7 @@ func (a *asking) fillIntroduction(ctx context.Context, g *notice.Agreement) erro
 		return nil
 	}
 	guests, err := a.expectedGuests(ctx, g.ID)
-	if err != nil || !slices.ContainsFunc(guests, func(x expectedGuest) bool { return !x.known }) {
+	if err != nil || !slices.ContainsFunc(guests, func(x expectedGuest) bool { return !x.known && !x.hasLeftThem }) {
 		in.Version = ""
 		return err
 	}
@@ -94,6 +102,9 @@ func (a *asking) introduceByLead(ctx context.Context, g *notice.Agreement) error
 	}
 	src := a.taskSource(ctx)
 	for _, guest := range guests {
+		if guest.hasLeftThem {
+			continue
+		}
 		var fields map[core.Field]string
 		if guest.last != 0 {
 			fields, err = a.personal(ctx, guest.last)
@@ -143,6 +154,9 @@ func (a *asking) introduceByEmail(ctx context.Context, g *notice.Agreement) erro
 	var told []notice.Guest
 	var first core.ID
 	for _, guest := range guests {
+		if guest.hasLeftThem {
+			return nil
+		}
 		r, err := a.releaseFor(v, g.ID, guest.org, g.Reach)
 		if err != nil || a.isKeptFromEmails(g.Person, guest.arrival) || !r.Allows(address) || guest.last == 0 {
 			return err

@@ -82,7 +82,13 @@ func (a *asking) fillNewNumber(ctx context.Context, g *notice.Agreement, briefed
 		briefing, ok := e.Fact.(*core.PartyBriefed)
 		return ok && briefing.About == p.ID || e.Ref == p.Asked
 	})
-	g.NumberAt, g.NameAt = news.number, news.name
+	if err != nil {
+		return err
+	}
+	isOldHost, err := a.hasNewsEnded(ctx, g.ID, g.Arrival)
+	if !isOldHost {
+		g.NumberAt, g.NameAt = news.number, news.name
+	}
 	return err
 }
 
@@ -126,7 +132,14 @@ func (a *asking) newGuestNumbers(ctx context.Context, only core.ID) (map[core.ID
 		if err := news.add(ctx, a, s.guest, s.known, isGuestsDetails); err != nil {
 			return nil, err
 		}
-		if news != (guestNews{}) {
+		if news == changed[s.id] {
+			continue
+		}
+		isOldHost, err := a.hasNewsEnded(ctx, s.id, s.guest)
+		if err != nil {
+			return nil, err
+		}
+		if !isOldHost {
 			changed[s.id] = news
 		}
 	}

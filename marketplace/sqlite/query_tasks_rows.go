@@ -201,8 +201,29 @@ func (a *asking) readLodgers(ctx context.Context, rows *today.Rows) (err error) 
 			AND p.left_on IS NULL AND n.closed = 0 AND (?4 OR n.org IN `+myTrusts+`)`,
 		a.withAffairs(ctx, a.today, a.me.Roles.Has(core.RoleCoordinator)),
 		func(l *today.Lodger) []any { return []any{&l.Arrival, &l.Host, &l.Lead, &l.Pastoral, &l.Org} })
+	if err != nil {
+		return err
+	}
+	former, err := a.lodgersOfPastoralContacts(ctx)
+	for _, l := range former {
+		l.Pastoral, l.HasLeft = l.Host, true
+		if !slices.ContainsFunc(rows.Lodgers, func(now today.Lodger) bool { return now.Arrival == l.Arrival && now.Host == l.Host }) {
+			rows.Lodgers = append(rows.Lodgers, l)
+		}
+	}
 	rows.Lodgers = slices.DeleteFunc(rows.Lodgers, func(l today.Lodger) bool { return a.mask.hides(l.Arrival) })
 	return err
+}
+
+// lodgersOfPastoralContacts includes guests who have left, because that contact then hears no more of them.
+func (a *asking) lodgersOfPastoralContacts(ctx context.Context) ([]today.Lodger, error) {
+	return collect(ctx, a, `SELECT DISTINCT n.id, n.pastoral, n.lead, n.org
+		FROM arrival n CROSS JOIN booking_person p ON p.arrival = n.id CROSS JOIN booking b ON b.booking = p.booking
+		WHERE n.pastoral IS NOT NULL AND n.pastoral = ifnull(b.host, b.owner) AND b.confirmed_at > 0
+			AND (b.arrived_on > 0 OR b.ended_at = 0 OR b.ended_at / 86400 > b.starts)
+			AND n.at >= ?3 AND n.closed = 0 AND (?4 OR n.org IN `+myTrusts+`)`,
+		a.withAffairs(ctx, startOf(a.today-guests.JourneyLasts), a.me.Roles.Has(core.RoleCoordinator)),
+		func(l *today.Lodger) []any { return []any{&l.Arrival, &l.Host, &l.Lead, &l.Org} })
 }
 
 // readLandings reads who lands from the start of today until 06:00 tomorrow.

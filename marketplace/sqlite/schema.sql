@@ -205,6 +205,7 @@ CREATE TABLE booking (
     reinstated_until INTEGER NOT NULL, -- see Room.ReinstatedUntil
     room_changed INTEGER NOT NULL, -- its size or features, since a lead chose it
     disputed    INTEGER NOT NULL, -- see Booking.Dispute
+    arrival_put_off INTEGER NOT NULL, -- see Booking.ArrivalWasPutOff
     starts      INTEGER NOT NULL,
     ends        INTEGER NOT NULL,
     week        INTEGER NOT NULL,
@@ -247,6 +248,7 @@ CREATE TABLE booking_person (
     place   INTEGER NOT NULL, -- 0 is the one who leads the party
     left_on INTEGER,          -- NULL while they are on the booking; 0 if they never stayed
     own_home INTEGER NOT NULL, -- they left for one
+    first_left INTEGER NOT NULL, -- see Booking.FirstDeparture
     PRIMARY KEY (arrival, booking)
 ) STRICT, WITHOUT ROWID;
 CREATE INDEX booking_person_booking ON booking_person (booking, place);

@@ -306,10 +306,11 @@ type Gap struct {
 	AgreedBy string // the organisation that made the booking or pairing in About
 }
 
-// Lodger is a guest who is staying with a host, or is going to.
+// Lodger is a guest who is staying with a host, or is going to, or who has stayed with their pastoral contact.
 type Lodger struct {
 	Arrival, Host, Lead, Pastoral core.ID
 	Org                           string
+	HasLeft                       bool
 }
 
 // UnledOrg is an organisation that expects arrivals and has no lead.

@@ -56,5 +56,9 @@ func (r *reader) hostInTeamText(l Lodger, team []core.TeamMember) (t text) {
 	}
 	t.title = r.PersonName(l.Host) + " is " + r.ArrivalName(l.Arrival) + "’s host, and also their " + plural.And(roles)
 	t.detail = "A guest needs someone else to call if they feel unsafe at home. Choose another person, and tell the guest."
+	if l.HasLeft {
+		t.title = r.PersonName(l.Host) + " was " + r.ArrivalName(l.Arrival) + "’s host, and is still their " + plural.And(roles)
+		t.detail = "A guest needs a contact who has never been their host. Choose another person, and tell the guest."
+	}
 	return t
 }

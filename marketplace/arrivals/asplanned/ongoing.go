@@ -19,6 +19,8 @@ type Absent struct {
 	payment.Ongoing
 	probable.Absence
 	Word probable.Word // an open email or reminder about it
+
+	asCounted []command.Way // to confirm a departure that is in dispute, or that there was none
 }
 
 // IsEmpty reports whether a lead has to record where the guests were, or pay as booked, before the list is saved.
@@ -40,7 +42,8 @@ func (a Absent) AsBooked() core.PaidAsBooked {
 // Caution is for an empty room whose host may not know. Nobody can record telling them before the departure is recorded.
 func (a Absent) Caution() string {
 	_, isLate := a.Way.Do.(bookings.CorrectBooking)
-	if !a.IsEmpty() || !a.InHome || isLate {
+	isDisputed := len(a.asCounted) > 0 // so the host knows of a departure
+	if !a.IsEmpty() || !a.InHome || isLate || isDisputed {
 		return ""
 	}
 	if a.HasLeft {
@@ -52,7 +55,7 @@ func (a Absent) Caution() string {
 // Ways returns how to put the record right, or to end the doubt. None lowers the rent until the user has given a date.
 func (a Absent) Ways() []command.Way {
 	if a.Word.Doubt == "" || a.IsEmpty() {
-		return []command.Way{a.Way}
+		return append([]command.Way{a.Way}, a.asCounted...)
 	}
 	return []command.Way{a.Way, a.Word.Done}
 }
@@ -97,7 +100,7 @@ func CheckOngoing(ctx context.Context, src Source, m *payment.Month) ([]Absent, 
 
 // CheckStay gives no doubt if there is nothing to ask or to warn of.
 func CheckStay(ctx context.Context, src Source, stay payment.Ongoing, known *probable.Stay) (Absent, error) {
-	a := Absent{stay, known.Empty(stay.ToDecide...), known.Word()}
+	a := Absent{Ongoing: stay, Absence: known.Empty(stay.ToDecide...), Word: known.Word()}
 	if a.Doubt == "" && stay.Owed > 0 && !stay.HasLeft {
 		a.Absence = known.Sign(stay.Nights)
 	}
@@ -113,6 +116,9 @@ func CheckStay(ctx context.Context, src Source, stay payment.Ongoing, known *pro
 	if a.Doubt != "" {
 		if _, isDeparture := a.Way.Do.(bookings.MarkLeft); isDeparture && b.Clearance.Stopped { // they must not hear too soon
 			a.Way = view
+		}
+		if dispute := bookings.DisputeOf(&b.Fold); dispute != nil && a.IsEmpty() && !b.Fold.FirstDeparture(core.ID{}).IsZero() {
+			a.asCounted = []command.Way{dispute.AsCounted()}
 		}
 		return a, nil
 	}

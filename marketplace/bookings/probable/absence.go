@@ -51,6 +51,8 @@ type spell struct {
 	nights core.Range // From is MinDate if nobody has said when it began
 	doubt  string
 	isLate bool // they had not landed
+
+	isUndated bool // it may have begun sooner
 }
 
 // Empty finds the nights when every guest was elsewhere. It takes some runs of nights in order, and gives the first reason.
@@ -86,7 +88,7 @@ func (s *Stay) wayFor(away spell, first core.Date) command.Way {
 	switch {
 	case away.isLate:
 		return command.Way{Label: "Correct this booking", Do: bookings.CorrectBooking{Booking: s.Booking}, Open: true}
-	case away.nights.From < first:
+	case away.isUndated, away.nights.From < first:
 		return s.leftWay(0)
 	}
 	return s.leftWay(min(first, s.Now.Date()))
@@ -106,7 +108,7 @@ func lastToGo(spells [][]spell, night core.Date) (last spell, allAway bool) {
 	return last, true
 }
 
-// spells returns at least those that a guest has in some nights.
+// spells returns at least those that a guest has in some nights. Where they overlap, the first gives the reason.
 func (s *Stay) spells(j *arrivals.Journey, nights core.Range) (all []spell) {
 	stay := s.Dates
 	for _, bed := range j.Beds() {
@@ -116,14 +118,16 @@ func (s *Stay) spells(j *arrivals.Journey, nights core.Range) (all []spell) {
 	}
 	if arrivals.FirstNightFor(stay, j).Undecided {
 		abroad := core.Range{From: core.MinDate, To: guests.NightOf(j.Lands)}
-		all = append(all, spell{abroad, "Their arrival date is now " + j.Lands.Date().Long() + ".", true})
+		all = append(all, spell{nights: abroad, doubt: "Their arrival date is now " + j.Lands.Date().Long() + ".", isLate: true})
 	}
-	for nights.Nights() > 0 {
-		doubt, there := s.elsewhere(j, nights)
-		if doubt == "" || there.From <= stay.From { // this room is where they went next
-			break
+	elsewhere := j.Plan().Whereabouts().Elsewhere(s.Booking)
+	for _, away := range elsewhere {
+		mayHaveGoneSooner := away.Place == guests.InUndatedHome && len(elsewhere) == 1
+		closedAfterTheseNights := nights.To <= away.Nights.From && away.Nights.From < s.Dates.To
+		if mayHaveGoneSooner && closedAfterTheseNights {
+			away.Nights.From = core.MinDate
 		}
-		all, nights.To = append(all, spell{nights: there, doubt: doubt}), there.From
+		all = append(all, spell{nights: away.Nights, doubt: doubtWords(away.Place, away.Nights.From), isUndated: mayHaveGoneSooner})
 	}
 	hasSaid := func(n diary.Note) bool {
 		return !n.Left.IsZero() && n.Left == s.Booking && (n.About == j.Arrival || len(s.Journeys) == 1)

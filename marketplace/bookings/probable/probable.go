@@ -15,6 +15,7 @@ import (
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/diary"
+	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/safety"
 )
 
@@ -146,7 +147,7 @@ func (s *Stay) landingDoubt() string {
 
 func (s *Stay) planDoubt() string {
 	for _, j := range s.Journeys {
-		if doubt, _ := s.elsewhere(j, core.Range{From: s.FirstNight(), To: s.Dates.To}); doubt != "" {
+		if doubt := s.otherBedDoubt(j); doubt != "" {
 			return doubt
 		}
 		if j.Closed {
@@ -158,18 +159,34 @@ func (s *Stay) planDoubt() string {
 
 const closedRecord = "Their record has been closed."
 
-// elsewhere returns the last other home or bed that a guest has for any of some nights, with all its own nights.
-func (s *Stay) elsewhere(j *arrivals.Journey, nights core.Range) (doubt string, there core.Range) {
+// otherBedDoubt counts any other bed for the stay's nights, because it is not known that the guest ever moved in.
+func (s *Stay) otherBedDoubt(j *arrivals.Journey) string {
+	nights := core.Range{From: s.FirstNight(), To: s.Dates.To}
 	hasHome := j.Home.State == core.HomeFound && !j.Home.From.IsZero()
 	switch other := j.Plan().OtherBed(s.Room, nights); {
 	case hasHome && j.Home.From < nights.To:
-		return "Their next home is from " + j.Home.From.Long() + ".", core.Range{From: j.Home.From, To: core.MaxDate}
+		return doubtWords(guests.InOwnHome, j.Home.From)
 	case other.Outside != nil:
-		return "A bed was also arranged outside Settle from " + other.Nights.From.Long() + ".", other.Nights
+		return doubtWords(guests.InBedOutside, other.Nights.From)
 	case other.Bed != nil:
-		return "They have another room from " + other.Nights.From.Long() + ".", other.Nights
+		return doubtWords(guests.InAnotherRoom, other.Nights.From)
 	}
-	return "", there
+	return ""
+}
+
+func doubtWords(place guests.Place, from core.Date) string {
+	switch place {
+	case guests.InOwnHome:
+		return "Their next home is from " + from.Long() + "."
+	case guests.InUndatedHome:
+		return "Their record was closed because they have found their own home."
+	case guests.InBedOutside:
+		return "A bed was also arranged outside Settle from " + from.Long() + "."
+	case guests.InAnotherRoom:
+		return "They have another room from " + from.Long() + "."
+	default:
+		return "Someone recorded that they left on " + from.Long() + "."
+	}
 }
 
 func (s *Stay) silenceDoubt() string {

@@ -90,7 +90,13 @@ func message(to core.Side) edit {
 }
 
 func home(state core.HomeState, from core.Date) edit {
-	return journey(func(j *arrivals.Journey) { j.Home = core.NextHome{State: state, From: from} })
+	plan := core.NextHome{State: state, From: from}
+	housed := func(k *known) {
+		if plan.IsSettled() {
+			k.guest.Housing.From = from
+		}
+	}
+	return all(housed, journey(func(j *arrivals.Journey) { j.Home = plan }))
 }
 
 func otherRoom(state core.BookingState, came, left core.Date) edit {

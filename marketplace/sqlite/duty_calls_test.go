@@ -273,10 +273,11 @@ func TestCallsAsTheyReallyGo(t *testing.T) {
 func TestProposedRoomsAreNeverRefused(t *testing.T) {
 	s, c := storetest.Found(t)
 	r, today := rand.New(rand.NewPCG(5, 6)), core.DateOf(c.Time)
-	for range 6 {
+	for house := range 6 {
 		home := storetest.Do(t, s, rooms.AddHome{LodgerLimit: 1 + r.IntN(2), Address: "1 Mill Lane"}).Began[0]
-		for range 3 {
+		for room := range 3 {
 			id := storetest.Do(t, s, storetest.Listing(func(l *rooms.ListRoom) {
+				l.Words.Title = fmt.Sprint("Room ", 3*house+room) // or each could be the same bed
 				f := &l.Facts
 				f.Home, f.GapDays, f.NoticeDays, f.MinNights, f.MaxNights = home, r.IntN(4), r.IntN(30), r.IntN(20), 20*r.IntN(3)
 			})).Began[0]

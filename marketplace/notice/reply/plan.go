@@ -148,11 +148,20 @@ var picture = regexp.MustCompile(`\[cid:[^\]\s]*\]`)
 
 // quotable returns part of an email without the details that Settle never keeps. Anything that is saved must pass through it.
 func (it *Item) quotable(part string) string {
-	return neverkept.RemoveFrom(it.Subject+"\n"+withoutFooter(it.lines), part)
+	return neverkept.RemoveFrom(it.Subject+"\n"+withoutFooter(startOf(it.lines, 0)), part)
+}
+
+// startOf returns more than enough of a text for an excerpt, so that the rest of a long email is not searched for nothing.
+func startOf(text string, excerpt int) string {
+	const spare = 8 << 10
+	if len(text) <= 4*excerpt+spare {
+		return text
+	}
+	return strings.ToValidUTF8(text[:4*excerpt+spare], "")
 }
 
 func (it *Item) excerpt(text string, most int) string {
-	text = picture.ReplaceAllString(it.quotable(text), "(picture)")
+	text = picture.ReplaceAllString(it.quotable(startOf(text, most)), "(picture)")
 	lines := slices.DeleteFunc(strings.Split(text, "\n"), func(line string) bool { return strings.Trim(line, "_-*= ") == "" })
 	return oneLine(strings.Join(lines, " / "), most)
 }

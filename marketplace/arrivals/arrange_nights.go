@@ -38,6 +38,7 @@ func afterRooms(a *core.Arrival, beds []command.PlannedBed, nights core.Range, t
 		nights.From = max(nights.From, cmp.Or(b.FirstLeft, b.LeftOn, today))
 		nights.To = max(nights.To, today+1)
 		if b.LeftOn.IsZero() {
+			nights.From = min(nights.From, today) // even if their landing is recorded as later
 			nights.To = max(nights.To, b.Dates.To)
 		}
 	}

@@ -200,7 +200,8 @@ func (p *GuestPlan) leftRoomFor(booking core.ID, x core.Arrangement) bool {
 	return slices.ContainsFunc(p.Whereabouts().Elsewhere(booking), func(away guests.Away) bool { return away.Said == x.Said && !x.Said.IsZero() })
 }
 
-// LeftForGood returns the night since which the guest has lived elsewhere, if that lasts until a booking's end. Otherwise it is zero.
+// LeftForGood returns the night since which the guest has lived elsewhere, if they left a booking early and will not be back
+// before it ends. Otherwise it is zero.
 func (p *GuestPlan) LeftForGood(booking core.ID, ends core.Date) core.Date {
 	tonight := p.now.Date()
 	var absence core.Range
@@ -212,7 +213,8 @@ func (p *GuestPlan) LeftForGood(booking core.ID, ends core.Date) core.Date {
 			absence = away.Nights
 		}
 	}
-	if absence.To <= tonight || absence.To < ends {
+	isEarly, isForGood := absence.From < ends, absence.To > tonight && absence.To >= ends
+	if !isEarly || !isForGood {
 		return 0
 	}
 	return absence.From

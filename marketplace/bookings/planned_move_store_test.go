@@ -60,8 +60,8 @@ func TestAGuestWhoHasMovedIsListedInTheirNewRoom(t *testing.T) {
 	p.Do(p.Founder, bookings.MarkArrived{Booking: next, On: p.Dates.To - 1})
 	expect.Equal(t, storetest.Must(p.Lead.ArrivalDetail(t.Context(), p.Guest)).Booking, next, "the first host has not recorded her departure")
 	page, twice := readPack(p)
-	expect.Equal(t, twice, true, "she came a night early")
-	expect.Contains(t, page, "Where you stayed before")
+	expect.Equal(t, twice, false)
+	expect.Contains(t, page, "Your stay that ended on "+(p.Dates.To-1).DayAndMonth(), "she came a night early")
 }
 
 func TestAMoveOnTheLastDayIsNoNewsToTheHost(t *testing.T) {

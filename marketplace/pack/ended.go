@@ -16,8 +16,8 @@ func (p *Pack) readEnded(ctx context.Context, from Source) error {
 	guest := p.Arrival.Arrival
 	for _, b := range p.Arrival.Bookings {
 		var unrecordedEnd core.Date
-		if left := p.Journey.Plan().LeftForGood(b.Booking, b.Dates.To); b.LeftOn.IsZero() && left < b.Dates.To {
-			unrecordedEnd = left
+		if b.LeftOn.IsZero() {
+			unrecordedEnd = p.Journey.Plan().LeftForGood(b.Booking, b.Dates.To)
 		}
 		isCurrent := b.LeftOn.IsZero() && unrecordedEnd.IsZero() && p.Journey.CountsOn(b.Booking)
 		continues := b.LeftOn == b.Dates.To && slices.ContainsFunc(p.stays, func(s stay) bool { return s.Room == b.Room && s.Dates.From == b.LeftOn })

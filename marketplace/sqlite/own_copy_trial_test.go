@@ -255,7 +255,7 @@ var (
 	// mayDiffer matches what a partial copy is meant to lack.
 	mayDiffer = regexp.MustCompile(strings.Join([]string{
 		// Changes to a guest's landing, lead or trust after her booking or pickup has ended, or she has left that home.
-		`^PastPlan\.(Guests\.|Lead|FirstNight\.)`, `^Past(Other)?BookingDetail\.(Fold\.Dues|RTRFrom)`, `^PastConversation\.Reader$`, `^PastBriefingFor\.Readers$`,
+		`^PastPlan\.(Guests\.|Lead|FirstNight\.)`, `^Past(Other)?BookingDetail\.(Fold\.Dues|RTRFrom|MovedGuests)`, `^PastConversation\.Reader$`, `^PastBriefingFor\.Readers$`,
 		`^Past(WhoPays|Plan\.Stay)\.(Days\.MovesIn|Arrives\.)`,
 		// For a pastoral contact, how busy their guest's volunteer or room is with other people.
 		`^OtherOffer\.(.*Taken|(OfferRow\.)?State)$`, `^OtherBookingDetail\.(Turn\.Overtaken|StaysOn)$`,

@@ -109,6 +109,8 @@ type HelpIndex interface {
 	OffersBy(person core.ID) ([]core.ID, error)
 	OffersOfKind(core.OfferKind) ([]core.ID, error)
 	OffersAskedFor(arrival core.ID) ([]core.ID, error)
+	// OffersEverAsked returns the offers that have any pairing.
+	OffersEverAsked() ([]core.ID, error)
 	// Offers returns what some people offer, apart from offers that are closed.
 	Offers(volunteers []core.ID) ([]OfferedHelp, error)
 	// Descriptions returns the statements of kind volunteer.about for a person, oldest first.

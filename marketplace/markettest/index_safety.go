@@ -91,6 +91,10 @@ func (x memoryIndex) Offers(volunteers []core.ID) (all []command.OfferedHelp, _ 
 	return all, nil
 }
 
+func (x memoryIndex) OffersEverAsked() ([]core.ID, error) {
+	return idsWhere(x.r.offers, func(o *core.Offer) bool { return len(o.Pairings) > 0 }), nil
+}
+
 func (x memoryIndex) EndedForSafety() (all []core.ID, _ error) {
 	for _, id := range idsWhere(x.r.rooms, func(r *core.Room) bool { return len(r.Bookings) > 0 }) {
 		for _, b := range x.r.rooms[id].Bookings {

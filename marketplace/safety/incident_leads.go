@@ -3,7 +3,6 @@ package safety
 import (
 	"bytes"
 	"crypto/sha256"
-	"maps"
 	"slices"
 
 	"settle.example/settle/marketplace/core"
@@ -30,7 +29,9 @@ func (d *desk) copyLeads(changes *Changes, all bool) {
 	}
 	offers := changes.Offers
 	if all || slices.ContainsFunc(d.leadsAndCoordinators(), func(r reader) bool { return changes.Listers[r.Person] }) {
-		offers = d.offersOfPartialMembers()
+		var err error
+		offers, err = d.index.OffersEverAsked()
+		d.found(err)
 	}
 
 	for _, id := range slices.Compact(slices.SortedFunc(slices.Values(offers), compareIDs)) {
@@ -53,17 +54,6 @@ func (d *desk) isEveryTrustCovered() bool {
 
 func (d *desk) isPartialMember(person core.ID) bool {
 	return d.sys.Reachable(person) && !d.sys.Persons[person].Roles.Has(core.FullRoles)
-}
-
-func (d *desk) offersOfPartialMembers() (all []core.ID) {
-	for _, person := range slices.SortedFunc(maps.Keys(d.sys.Persons), compareIDs) {
-		if d.isPartialMember(person) {
-			offers, err := d.index.OffersBy(person)
-			d.found(err)
-			all = append(all, offers...)
-		}
-	}
-	return all
 }
 
 func (d *desk) copyLeadsFor(p *core.Pairing, volunteer core.ID) {

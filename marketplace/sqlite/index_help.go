@@ -23,6 +23,10 @@ func (x storeIndex) OffersAskedFor(arrival core.ID) ([]core.ID, error) {
 	return x.a.ids(x.ctx, "SELECT DISTINCT o.id FROM pairing p CROSS JOIN offer o ON o.offer = p.offer WHERE p.arrival = ? ORDER BY o.id", arrival)
 }
 
+func (x storeIndex) OffersEverAsked() ([]core.ID, error) {
+	return x.a.ids(x.ctx, "SELECT id FROM offer WHERE offer IN (SELECT offer FROM pairing)")
+}
+
 func (x storeIndex) Descriptions(person core.ID) ([]*core.Entry, error) {
 	entries, err := entriesWhere(x.ctx, x.a.querier, "id IN (SELECT entry FROM volunteer WHERE person = ?)", person)
 	sortEntries(entries)

@@ -171,6 +171,10 @@ func (v view) OffersAskedFor(arrival core.ID) ([]core.ID, error) {
 	})
 }
 
+func (v view) OffersEverAsked() ([]core.ID, error) {
+	return v.subjectsWhere(func(f *folded) bool { return f.offer != nil && len(f.offer.Pairings) > 0 })
+}
+
 func (v view) Descriptions(person core.ID) ([]*core.Entry, error) {
 	var all []*entry
 	for _, h := range v.state.order {

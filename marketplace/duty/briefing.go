@@ -111,8 +111,9 @@ func volunteerBriefsDue(v command.View, o *core.Offer) (due []core.Draft, err er
 		if err != nil {
 			return nil, err
 		}
-		isDue := readable && replaceable && (!owed.IsZero() || volunteers.IsBriefOutOfDate(v, o, shared, fields))
-		if !isDue {
+		canSend := readable && replaceable
+		isNeeded := !owed.IsZero() || volunteers.IsBriefOutOfDate(v, o, shared, fields)
+		if !canSend || !isNeeded {
 			continue
 		}
 		isOldHost, err := guests.HasNewsEnded(v, a.ID, guests.TieOfHelp(o, p))

@@ -128,7 +128,8 @@ func replacesRoom(away Away, stay *command.PlannedBed, firstNight core.Date) boo
 	hasNightsLeft := away.Nights.To > arrangedOn
 	hadMovedIn := stay.ArrivedOn == firstNight
 	coversTheRest := away.Nights.To >= stay.Dates.To
-	return wasArrangedSince && hasNightsLeft && (hadMovedIn || coversTheRest)
+	isNoStopOnTheWay := hadMovedIn || coversTheRest
+	return wasArrangedSince && hasNightsLeft && isNoStopOnTheWay
 }
 
 // LeftHost returns the night from which the guest has lived, or will live, somewhere other than with a host. It is zero
@@ -148,7 +149,9 @@ func (w Whereabouts) LeftHost(host core.ID) (left core.Date) {
 func mayHaveStayedWith(b *command.PlannedBed, host core.ID) bool {
 	isRecorded := !b.ArrivedOn.IsZero() || b.ArrivalPutOff
 	endedLate := !b.Accepted.IsZero() && b.Ended.Date() > b.Dates.From && b.State.In(core.StateCancelled, core.StateNoShow, core.StateMoved)
-	return cmp.Or(b.Host, b.Room) == host && (isRecorded || endedLate || b.State == core.StateConfirmed)
+	mayHaveStayed := isRecorded || endedLate || b.State == core.StateConfirmed
+	isTheirHome := cmp.Or(b.Host, b.Room) == host
+	return isTheirHome && mayHaveStayed
 }
 
 // resumes reports whether a later booking with the same host keeps the guest there, or has brought them back.

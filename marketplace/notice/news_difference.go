@@ -60,7 +60,8 @@ func (a *Agreement) RentDiffers() bool {
 		return false
 	}
 	was.Shares, is.Shares = cmp.Or(was.Expected, was.Shares), cmp.Or(is.Expected, is.Shares)
-	return was.Nights != is.Nights || was.Total != is.Total || was.Shares != is.Shares && a.heardWhoPays()
+	payersDiffer := was.Shares != is.Shares && a.heardWhoPays()
+	return was.Nights != is.Nights || was.Total != is.Total || payersDiffer
 }
 
 // heardWhoPays counts hearing that nobody has recorded it. The host of an imported stay has heard nothing from Settle.
@@ -75,7 +76,14 @@ func (a *Agreement) hasFirstPayer() bool {
 
 // knowsFirstPayer reports whether the first payer is no news. An earlier version may have given it without recording the terms.
 func (a *Agreement) knowsFirstPayer() bool {
-	return a.hasFirstPayer() && !a.Heard.At.IsZero() && (!a.heardWhoPays() || a.Heard.Shares != Shares{} && !a.RentDiffers())
+	if !a.hasFirstPayer() || a.Heard.At.IsZero() {
+		return false
+	}
+	if !a.heardWhoPays() {
+		return true
+	}
+	heardOfPayer := a.Heard.Shares != Shares{}
+	return heardOfPayer && !a.RentDiffers()
 }
 
 func (a *Agreement) guestsDiffer() bool {

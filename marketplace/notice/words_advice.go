@@ -47,7 +47,11 @@ func (n *Notice) advice() (all []string) {
 }
 
 func (n *Notice) hasPayerNews() bool {
-	return n.Key.Kind == kindPayer || !n.PayerAt.IsZero() && !n.wasGiven(kindPayer, int64(n.PayerAt)) && !n.knowsFirstPayer()
+	if n.Key.Kind == kindPayer {
+		return true
+	}
+	isUntold := !n.PayerAt.IsZero() && !n.wasGiven(kindPayer, int64(n.PayerAt))
+	return isUntold && !n.knowsFirstPayer()
 }
 
 // beforeAnswering is the advice that could change an answer.

@@ -139,7 +139,8 @@ func (h *hostList) hasName(name string) bool {
 	return slices.ContainsFunc(h.names, func(host []string) bool {
 		first, last := ends(host)
 		isInitialAndLast := slices.Equal(words, []string{string([]rune(first)[:1]), last})
-		return hasEnds(host, words) || len(host) > 1 && hasEnds(words, host) || isInitialAndLast
+		isSameName := hasEnds(host, words) || len(host) > 1 && hasEnds(words, host)
+		return isSameName || isInitialAndLast
 	})
 }
 

@@ -66,7 +66,9 @@ func (t *Table) mayBeLeg(v *vocabulary, column int, s *sample) bool {
 		return false
 	}
 	leg := t.legOf(column)
-	namesLeg := slices.Contains(words, "leg") || leg != anyLeg && hasWord(words, flightWords) || leg == laterLeg && len(words) == 1
+	saysWhichFlight := leg != anyLeg && hasWord(words, flightWords)
+	onlySaysOnward := leg == laterLeg && len(words) == 1
+	namesLeg := slices.Contains(words, "leg") || saysWhichFlight || onlySaysOnward
 	namesFlight := v.meanings(t.Header[column])["flight"].whole
 	return (namesLeg || namesFlight) && s.share(isFlight) > 0
 }

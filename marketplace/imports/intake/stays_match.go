@@ -227,8 +227,11 @@ func (l *stayList) findEarlier(rows []*stayRow) {
 func (l *stayList) findRoom(r *stayRow) error {
 	f, host, email := &r.Stay, wordsOf(r.answer("host_name")), r.answer("host_email")
 	member, named := l.members.withEmail(email), l.hostsAt(host, f.HostOrg)
-	if member == nil && len(named) == 1 && (email == "" || len(named[0].Emails) == 0) {
-		member = named[0]
+	if member == nil && len(named) == 1 {
+		hasOtherEmail := email != "" && len(named[0].Emails) > 0
+		if !hasOtherEmail {
+			member = named[0]
+		}
 	}
 	isNamesake := member == nil && len(named) == 0 && len(l.hosts[host]) > 0
 	if member != nil {

@@ -23,7 +23,9 @@ func AreSortCodes(values []string) bool {
 		}
 		first, _ := strconv.Atoi(parts[1]) // the pattern has checked both
 		second, _ := strconv.Atoi(parts[2])
-		isDate := min(first, second) >= 1 && (second <= 12 || first <= 12 && second <= 31)
+		mayEndInMonth := second <= 12
+		mayBeMonthAndDay := first <= 12 && second <= 31
+		isDate := min(first, second) >= 1 && (mayEndInMonth || mayBeMonthAndDay)
 		notAllDates = notAllDates || !isDate
 	}
 	return notAllDates

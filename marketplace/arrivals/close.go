@@ -155,12 +155,17 @@ func (c CloseArrival) Decide(v command.View) ([]core.Draft, error) {
 		drafts = append(drafts, more...)
 		return err
 	}
+	beds, err := v.Index().BedsOf(a.ID)
+	if err != nil {
+		return nil, err
+	}
+	whereabouts := guests.Whereabouts{Arrival: a, Beds: beds}
 	for _, id := range open.Bookings {
 		_, b, err := bookings.BookingOf(v, id)
 		if err != nil {
 			return nil, err
 		}
-		if remove, known := bookings.RemovalOnClosing(b, a.ID, c.Reason, core.InstantOf(v.Now())); known {
+		if remove, known := bookings.RemovalOnClosing(b, whereabouts, c.Reason, core.InstantOf(v.Now())); known {
 			if err := add(remove.Decide(v)); err != nil {
 				return nil, err
 			}

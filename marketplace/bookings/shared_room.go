@@ -122,8 +122,9 @@ func IsSharedBy(b *core.Booking, arrival core.ID) bool {
 }
 
 // RemovalOnClosing returns what closing a guest's record means for a room that they share. Once they may have moved in,
-// only some reasons say that they have gone. Otherwise a gap asks the lead.
-func RemovalOnClosing(b *core.Booking, arrival core.ID, why core.Reason, now core.Instant) (c RemoveGuest, known bool) {
+// it needs the day that they left, which decides the others' shares. If the records lack that, a gap asks the lead.
+func RemovalOnClosing(b *core.Booking, guest guests.Whereabouts, why core.Reason, now core.Instant) (c RemoveGuest, known bool) {
+	arrival := guest.Arrival.ID
 	c = RemoveGuest{Booking: b.ID, Arrival: arrival, OwnHome: why == core.ReasonFoundOwnHome}
 	switch {
 	case !IsSharedBy(b, arrival) || !b.StateAt(now).In(sharedStates...):
@@ -131,8 +132,8 @@ func RemovalOnClosing(b *core.Booking, arrival core.ID, why core.Reason, now cor
 	case b.ArrivedOn.IsZero():
 		return c, true
 	case why == core.ReasonFoundOwnHome || why == core.ReasonAlreadyPlaced:
-		c.On = now.Date()
-		return c, true
+		c.On = guest.ElsewhereFrom(b.ID)
+		return c, !c.On.IsZero() && c.On <= now.Date()
 	}
 	// The arrival was recorded for whoever came first.
 	return c, why == core.ReasonArrivalCancelled && now.Date() < b.ArrivedOn+guests.BedBehind

@@ -56,6 +56,7 @@ func (f *firstRun) Restore(ctx context.Context, given firstrun.Restoring, progre
 	}
 	s, restored, err := sqlite.Restore(ctx, given.File, f.a.dir, sqlite.Restoring{
 		Recovery: given.Recovery, Passphrase: given.Passphrase, AsRegistrar: given.AsRegistrar, Progress: progress, Options: f.options(),
+		CheckOwner: given.CheckOwner,
 	})
 	if errors.Is(err, core.ErrLocked) {
 		f.a.passphrase = "" // a wrong guess must not lock the next key

@@ -35,14 +35,26 @@ func (m machine) Recovery() computer.RecoveryFile { return m.a.store.Recovery() 
 
 // MoveRecovery also refuses every synced folder, and this computer's own. A script may name those.
 func (m machine) MoveRecovery(ctx context.Context, folder string) (string, error) {
-	risk := disk.RecoveryFileRisk(folder)
-	if savefile.OnThisComputer(folder) {
-		risk = "This folder is on this computer, so the recovery file would be lost with it."
-	}
-	if risk != "" {
+	if risk := riskForRecovery(folder); risk != "" {
 		return "", core.Errorf(core.Refused, "%s Print the file instead, or choose a USB stick.", risk)
 	}
 	return backup.MoveRecovery(ctx, m.a.store, folder)
+}
+
+// RenewRecovery refuses the same folders.
+func (m machine) RenewRecovery(ctx context.Context, folder string) (string, error) {
+	if risk := riskForRecovery(folder); risk != "" {
+		return "", core.Errorf(core.Refused, "%s Choose a USB stick.", risk)
+	}
+	_, next, err := backup.RenewRecovery(ctx, m.a.store, folder)
+	return next, err
+}
+
+func riskForRecovery(folder string) string {
+	if savefile.OnThisComputer(folder) {
+		return "This folder is on this computer, so the recovery file would be lost with it."
+	}
+	return disk.RecoveryFileRisk(folder)
 }
 
 // PrintRecovery opens the usual file in another program.

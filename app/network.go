@@ -98,6 +98,7 @@ func (n network) machines(ctx context.Context, status replication.Status) ([]sha
 		o := owners[c.Device]
 		m := sharing.Machine{Person: o.person, Org: o.org, Mine: o.mine, AlwaysOn: c.AlwaysOn}
 		m.ByFile, m.Route, m.HasAll, m.CutOff = true, c.Route, c.HasAll, c.IsCutOff()
+		m.OwnRecordsOnly = c.IsPartial
 		if !c.Heard.IsZero() {
 			m.Seen = c.Heard.Time()
 		}

@@ -137,7 +137,7 @@ func MakeIfDue(ctx context.Context, s *sqlite.Store, on computer.BackupOccasion,
 
 // stateOf gives false for whatever Settle cannot tell, which keeps the old backups.
 func stateOf(ctx context.Context, s *sqlite.Store, p computer.BackupPlan) (state computer.BackupState) {
-	state.Partial, _ = s.IsPartial(ctx)
+	state.Partial, _ = s.HasDroppedRecords(ctx)
 	if len(p.Unencrypted()) > 0 { // otherwise the answer does not matter
 		state.RecoveryKept, _ = s.IsRecoveryKept(ctx)
 	}

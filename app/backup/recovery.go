@@ -16,6 +16,25 @@ import (
 
 // MoveRecovery moves the recovery file from the data folder to one that has no copy of the data, and returns its new path.
 func MoveRecovery(ctx context.Context, s *sqlite.Store, folder string) (string, error) {
+	to, err := recoveryPathIn(ctx, s, folder)
+	if err != nil {
+		return "", err
+	}
+	return to, s.ReleaseRecovery(ctx, func(text []byte) error { return saveRecovery(ctx, to, text) })
+}
+
+// RenewRecovery saves a new recovery file in such a folder. It returns its path, and what the registrar must do next.
+func RenewRecovery(ctx context.Context, s *sqlite.Store, folder string) (path, next string, _ error) {
+	to, err := recoveryPathIn(ctx, s, folder)
+	if err != nil {
+		return "", "", err
+	}
+	number, err := s.RenewRecovery(ctx, func(text []byte) error { return saveRecovery(ctx, to, text) })
+	return to, "The new recovery file has been saved as " + to + ". Its number is " + number + ". Keep it in a safe, away from this " +
+		"computer. It opens your backups from now on, but not earlier ones. Your colleagues will be asked whether to use it for theirs.", err
+}
+
+func recoveryPathIn(ctx context.Context, s *sqlite.Store, folder string) (string, error) {
 	folder, err := filepath.Abs(folder)
 	var risk string
 	switch {
@@ -30,8 +49,7 @@ func MoveRecovery(ctx context.Context, s *sqlite.Store, folder string) (string, 
 	case hasBackups(folder):
 		risk = "This folder has your backups. Anyone who found the recovery file with them could read everything."
 	default:
-		to := filepath.Join(folder, sqlite.RecoveryName)
-		return to, s.ReleaseRecovery(ctx, func(text []byte) error { return saveRecovery(ctx, to, text) })
+		return filepath.Join(folder, sqlite.RecoveryName), nil
 	}
 	return "", core.Errorf(core.Refused, "%s Choose somewhere else, such as a separate USB stick.", risk)
 }
@@ -60,7 +78,7 @@ func saveRecovery(ctx context.Context, to string, text []byte) error {
 	})
 	if err == nil && !isSaved() {
 		return core.Errorf(core.Unavailable, "Settle could not read the copy it saved in %s. "+
-			"The original file is still on this computer. Try another USB stick.", filepath.Dir(to))
+			"Nothing else has changed. Try another USB stick.", filepath.Dir(to))
 	}
 	return err
 }

@@ -47,8 +47,8 @@ type Progress func(done, total int)
 var (
 	errNoBundle = core.Errorf(core.Invalid, "This is not a Settle transfer file. "+
 		"Choose the transfer file that was saved on the other computer.")
-	errTorn = core.Errorf(core.Damaged, "This transfer file is damaged or incomplete, so Settle could only "+
-		"import the first part. Copy the file again, then import the new copy.")
+	errTorn = core.Errorf(core.Damaged, "This transfer file is damaged or incomplete, so Settle could not "+
+		"import all of it. Copy the file again, then import the new copy.")
 	errNotForHere = core.Errorf(core.NotAllowed, "This transfer file cannot be opened on this computer. "+
 		"If you have already joined, your invitation may have been withdrawn or this computer removed. "+
 		"Before you do any more work, check with your Settle registrar (who manages access). "+

@@ -8,6 +8,7 @@ import (
 
 	"settle.example/settle/app/invite"
 	"settle.example/settle/internal/disk"
+	"settle.example/settle/marketplace/computer"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/sync/identity"
 	"settle.example/settle/sync/oplog"
@@ -73,14 +74,21 @@ func Inspect(ctx context.Context, store *sqlite.Store, file string, with *Invita
 	return contents, err
 }
 
-func withBundle(ctx context.Context, store *sqlite.Store, file string, keys []identity.Key, f func(*bufio.Reader, Contents) error) error {
+func withBundle(ctx context.Context, store *sqlite.Store, file string, keys []identity.Key, f func(*bufio.Reader, Contents) error) (err error) {
 	in, err := os.Open(file)
 	if err != nil {
 		return unreadable(err, "The transfer file cannot be read. Check that the USB stick is plugged in, then choose the "+
 			"file again.")
 	}
 	defer func() { _ = in.Close() }() // it is only read
-	r, err := decryptBundle(invite.RecordsIn(in), keys)
+	watched := &disk.Reader{From: in}
+	defer func() {
+		if watched.Err != nil {
+			err = computer.Unreadable(file, watched.Err)
+		}
+	}()
+
+	r, err := decryptBundle(invite.RecordsIn(watched), keys)
 	if errors.Is(err, identity.ErrNotForYou) {
 		if self, _ := store.Admission(ctx, oplog.DeviceID(store.Device())); self == sqlite.AdmissionPartial {
 			return errNotForHost

@@ -26,8 +26,16 @@ func SharedFolder(store *sqlite.Store, clock func() time.Time) *folder.Folder {
 	return folder.New(store, transfer{store}, clock)
 }
 
-// lastPassWithin is how long closing waits for the shared folder.
+// lastPassWithin is how long closing, or a removal, waits for the shared folder.
 const lastPassWithin = 3 * time.Second
+
+// ReadBeforeRemoving takes in what is waiting in the shared folder, because nothing is taken from a removed computer.
+// A stolen laptop must be removed whatever the folder's state, so a failure is ignored. Home names what is found later.
+func ReadBeforeRemoving(ctx context.Context, store *sqlite.Store) {
+	ctx, cancel := context.WithTimeout(ctx, lastPassWithin)
+	defer cancel()
+	_, _ = SharedFolder(store, nil).Read(ctx)
+}
 
 // visitFolder makes passes until ctx ends, and then one more.
 func (s *Service) visitFolder(ctx context.Context) {

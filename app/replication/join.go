@@ -148,6 +148,11 @@ func needsInvitation(ctx context.Context, store *sqlite.Store, i Invitation) (bo
 	if err != nil || used {
 		return false, err
 	}
+	// A lead who restores a backup has a new key. If the backup was older than this host, they have never heard of each other.
+	inviter, err := store.Admission(ctx, i.Inviter)
+	if isCutOff := admission == sqlite.AdmissionPartial && inviter == sqlite.AdmissionUnknown; err != nil || isCutOff {
+		return isCutOff, err
+	}
 	wentWrong, err := store.NeedsInvitation(ctx)
 	refused := now.Trouble == TroubleRevoked || now.Trouble == TroubleStranger || now.Trouble == TroubleUsed ||
 		now.KeyReused()

@@ -5,6 +5,7 @@ import (
 	"runtime"
 	"time"
 
+	"settle.example/settle/app/replication"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite"
 )
@@ -14,6 +15,7 @@ import (
 func Options(now time.Time, passphrase string) sqlite.Options {
 	o := sqlite.Options{Passphrase: passphrase, Vault: Keyring(), MachineID: machineID()}
 	o.DiskID, o.FirstSettings, o.VaultForgets = diskID, firstSettings(runtime.GOOS), NeedsPassphrase
+	o.BeforeRemoving = replication.ReadBeforeRemoving
 	if dir, err := Folder(); err == nil {
 		o.Folder = dir
 	}

@@ -44,6 +44,7 @@ func (index) ListedSince(command.SafetyList, core.Instant) ([]*core.Entry, error
 	return nil, nil
 }
 func (index) IsPartial() bool                    { return false }
+func (index) IsCatchingUp() bool                 { return false }
 func (index) EndedForSafety() ([]core.ID, error) { return nil, nil }
 func (index) Cache() (*sync.Map, error)          { return &sync.Map{}, nil }
 func (index) Safeguards() command.Safeguards     { return allClear{} }

@@ -158,7 +158,7 @@ func (c AcceptBooking) Decide(v command.View) ([]core.Draft, error) {
 	d := core.Draft{Subject: r.ID, Private: private, DeleteAfter: min(b.Facts.Dates.To+core.BookingKept, core.MaxDate)}
 	if !rooms.KeptBy(r, actor.Device) {
 		d.Fact = &core.BookingConsented{Booking: b.ID, Via: c.Via}
-		return rooms.WithReconfirmation(v, r, []core.Draft{d}), nil
+		return rooms.WithReconfirmation(v, r, []core.Draft{command.WithAgreedNights(v, d, b.Facts.Dates)}), nil
 	}
 	d.Fact = &core.KeeperAccepted{Booking: b.ID, By: by, Via: c.Via, Deadline: command.AnswerBy(now, neededBy(b)), Dates: b.Facts.Dates}
 	return rooms.WithReconfirmation(v, r, append(rooms.ReleaseLost(r, lost, []core.Range{b.Facts.Dates}), d)), nil
@@ -286,6 +286,10 @@ func (c ReleaseBooking) Decide(v command.View) ([]core.Draft, error) {
 	}
 	if b.State != core.StateAccepted || b.Held.Nights() <= 0 {
 		return nil, refuseInState(v, b, r)
+	}
+	if v.Index().IsCatchingUp() {
+		return nil, core.Errorf(core.Refused, "You cannot release these nights yet, because the booking may have been confirmed "+
+			"since your backup was made. Get your colleagues’ latest changes first.")
 	}
 	d := core.Draft{Subject: r.ID, Fact: &core.KeeperReleased{Booking: b.ID}}
 	if r.Keeper != v.Actor().Device || !r.Kept.Begun {

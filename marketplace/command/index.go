@@ -20,6 +20,9 @@ type Index interface {
 
 	// IsPartial reports whether this computer holds only its owner's records, so that the other lookups may miss things.
 	IsPartial() bool
+	// IsCatchingUp reports whether this computer was restored from a backup, and another full one may know of later
+	// bookings. Until it has heard from one, it gives no nights away.
+	IsCatchingUp() bool
 	// Reference includes the workplaces that coordinators have added.
 	Reference() (*assets.Reference, error)
 	// Links returns the statements of a kind that join a record to others, oldest first.

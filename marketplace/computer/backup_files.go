@@ -1,6 +1,7 @@
 package computer
 
 import (
+	"cmp"
 	"crypto/rand"
 	"fmt"
 	"path/filepath"
@@ -97,4 +98,17 @@ func (p BackupPlan) Superseded(now BackupState) []string {
 // backup, so that a folder whose files cannot be deleted does not fill up.
 func (p BackupPlan) IsUpgradeDue(now BackupState) bool {
 	return p.Problem == "" && (len(p.Superseded(now)) > 0 || len(p.Unencrypted()) > 0 && isUnencrypted(p.Files[len(p.Files)-1]))
+}
+
+// BackupOwner says whose computer made a backup.
+type BackupOwner struct {
+	Name      string
+	LastSaved core.Instant
+}
+
+// Sentence is for someone who is about to restore the backup.
+func (o BackupOwner) Sentence() string {
+	name := cmp.Or(o.Name, "an unknown member")
+	return "This backup is from the computer of " + name + ", and its last change was on " + o.LastSaved.String() + ". " +
+		"Restoring it makes this computer theirs. If that is not you, use one of your own backups instead."
 }

@@ -16,5 +16,6 @@ type Landmarks struct {
 	RemovedItself bool         // this computer did, so it must still pass that on
 	LastSaved     core.Instant // the time of this computer's last entry; zero in a practice system, whose time may be set
 	IsOnlyFull    bool         // no other computer holds whole logs
+	WasRestored   bool         // and it has yet to catch up
 	Erased        int          // entries whose details have been erased
 }

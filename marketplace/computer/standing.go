@@ -39,11 +39,14 @@ type Standing struct {
 	Since     core.Instant // its first receipt; earlier versions kept none
 	News      core.Instant // when a current computer was last heard, by any route
 	Latest    uint64       // its last entry, leaving out letters, which may be concerns
-	Shared    uint64       // its last entry that any other computer holds
+	Shared    uint64       // its last entry that has been passed on; with no other full computer, a host's receipt will do
+	Copied    uint64       // and that a full computer holds, since no other could give it back
 	Relayed   uint64       // and that one on the network holds
 	Others    []Computer
 
-	Unreceived bool // see [Standing.IsPassedOver]
+	IsPartial    bool // this computer only holds its owner's records
+	IsCatchingUp bool // see [command.Index.IsCatchingUp]
+	Unreceived   bool // see [Standing.IsPassedOver]
 
 	Folder, FolderProblem, FolderAsked string // the settings
 
@@ -59,7 +62,7 @@ const networkLasts = 7 * day
 // Summarise works out the rest from Others, Latest, Since and the settings.
 func (s *Standing) Summarise() {
 	byFile := false
-	hasFull := slices.ContainsFunc(s.Others, func(c Computer) bool { return !c.IsPartial })
+	hasFull := s.HasOtherFull()
 	for i := range s.Others {
 		c := &s.Others[i]
 		c.HasAll, s.linked = c.Holds >= s.Latest, max(s.linked, c.Linked)
@@ -69,7 +72,11 @@ func (s *Standing) Summarise() {
 			continue
 		}
 		s.News, s.Shared = max(s.News, c.Heard), max(s.Shared, c.Holds)
-		if !c.Linked.IsZero() && !c.IsPartial {
+		if c.IsPartial {
+			continue
+		}
+		s.Copied = max(s.Copied, c.Holds)
+		if !c.Linked.IsZero() {
 			s.Relayed = max(s.Relayed, c.Holds)
 		}
 	}
@@ -90,6 +97,11 @@ func (s *Standing) Summarise() {
 	case byFile || !s.News.IsZero():
 		s.Route = ByHand
 	}
+}
+
+// HasOtherFull reports whether any other computer can hold a copy of everything.
+func (s Standing) HasOtherFull() bool {
+	return slices.ContainsFunc(s.Others, func(c Computer) bool { return !c.IsPartial })
 }
 
 // HasUnconfirmed reports whether a change made here may not have reached someone. It is false once the network has it.

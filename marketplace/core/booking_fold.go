@@ -10,7 +10,7 @@ import (
 func (f *roomFold) applyLifecycle(e *Entry) (outcome Outcome, why string, mine bool) {
 	switch fact := e.Fact.(type) {
 	case nil, *CommuteStated, *RoomOwner, *RoomListed, *RoomChanged, *RecordEdited, *RoomPriced, *RoomMoved, *RoomReconfirmed, *RoomChecked, *RoomDeclared, *RoomClaimed, *RoomRules, *RoomPhotoAdded, *RoomPhotoRemoved,
-		*RoomOffered, *RoomPhotosErased, *RoomBlockAsked, *KeeperHanded, *KeeperTaken, *KeeperCovered,
+		*RoomOffered, *RoomPhotosErased, *RoomBlockAsked, *RoomWithheld, *KeeperHanded, *KeeperTaken, *KeeperCovered,
 		*KeeperBegan, *KeeperBlocked, *KeeperOpened, *BookingDrafted, *BookingRequested:
 		return Applied, "", false
 	case *KeeperAccepted:

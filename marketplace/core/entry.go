@@ -187,6 +187,10 @@ const FieldSentTo Field = 199
 // FieldLastDay is a plain text of a [DirectorySet]: the last day of an event that lasts several days, as YYYY-MM-DD.
 const FieldLastDay Field = 198
 
+// FieldAgreedNights is a plain text of a host's or volunteer's yes: its first and last day, as YYYY-MM-DD/YYYY-MM-DD. It
+// says what they agreed to if the request is lost.
+const FieldAgreedNights Field = 300
+
 // FieldConfidants is a plain text beside a confidence: the trust's code, then a token for each person it is sealed to.
 const FieldConfidants Field = 86
 
@@ -270,6 +274,7 @@ var kinds = func() map[string]kind {
 	add(of[RoomChecked](AggregateRoom, false))
 	add(of[RoomDeclared](AggregateRoom, false))
 	add(of[CommuteStated](AggregateRoom, false))
+	add(of[RoomWithheld](AggregateRoom, false))
 	add(of[RoomOffered](AggregateRoom, false))
 	add(of[RoomClaimed](AggregateRoom, false))
 	add(of[RoomRules](AggregateRoom, false))
@@ -404,6 +409,7 @@ var kinds = func() map[string]kind {
 	add(of[KeysPassed](AggregateStatement, true))
 	add(of[EntriesSigned](AggregateStatement, true))
 	add(of[CopyDelivered](AggregateStatement, true))
+	add(of[RecoveryChosen](AggregateStatement, true))
 	add(of[MemberLeft](AggregateStatement, true))
 	return m
 }()

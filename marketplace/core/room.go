@@ -44,7 +44,12 @@ type Room struct {
 	Commutes      []Commute // at most one for each workplace
 	HouseholdEdit Ref       // the entry that last set FieldHousehold
 
-	formerHosts []formerHost // oldest first
+	MovedAt  Instant       // when its status was last changed, other than by a [RoomWithheld]
+	MovedBy  ID            // who did that
+	Withheld []Withholding // oldest first, including any that has been undone since
+
+	formerHosts   []formerHost // oldest first
+	pausedForHost bool
 }
 
 type formerHost struct {

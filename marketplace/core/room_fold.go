@@ -58,6 +58,7 @@ type roomFold struct {
 	judged      map[ID]uint8           // how a booking's acceptances are judged: a bit for each Outcome among them
 
 	repricings map[*Booking]*repricing
+	withheld   []Range // nights that a lead has blocked, until the keeper answers
 }
 
 // findBirth returns the index of the entry that the room's id derives from, or −1.
@@ -204,14 +205,14 @@ func (f *roomFold) finish() {
 	}
 	f.countNights()
 	f.overlayRents()
-	blocks := slices.Clone(f.occ.blocks)
+	blocks := slices.Concat(f.occ.blocks, f.withheld)
 	for _, n := range f.occ.nights {
 		if f.bookings[n.booking] == nil { // its request is missing, but the nights are still taken
 			blocks = append(blocks, n.Range)
 			r.Unasked = append(r.Unasked, Unasked{n.booking, n.Range})
 		}
 	}
-	if len(r.Unasked) > 0 {
+	if len(r.Unasked)+len(f.withheld) > 0 {
 		blocks = JoinRanges(blocks)
 	}
 	for _, b := range blocks {

@@ -89,7 +89,7 @@ func (f *feed) fill(v reflect.Value) {
 
 var roomFacts = []core.Fact{
 	&core.RoomListed{}, &core.RoomChanged{}, &core.RoomPriced{}, &core.RoomMoved{}, &core.RoomReconfirmed{},
-	&core.CommuteStated{}, &core.RoomClaimed{}, &core.RoomPhotoAdded{}, &core.RoomPhotoRemoved{}, &core.RoomBlockAsked{}, &core.KeeperBlocked{},
+	&core.CommuteStated{}, &core.RoomWithheld{}, &core.RoomClaimed{}, &core.RoomPhotoAdded{}, &core.RoomPhotoRemoved{}, &core.RoomBlockAsked{}, &core.KeeperBlocked{},
 	&core.KeeperOpened{}, &core.BookingDrafted{}, &core.BookingRequested{}, &core.BookingWithdrawn{}, &core.BookingDeclined{},
 	&core.BookingConsented{}, &core.KeeperAccepted{}, &core.KeeperReleased{}, &core.BookingConfirmed{}, &core.BookingCancelled{},
 	&core.BookingArrivedOn{}, &core.BookingLeftOn{}, &core.BookingNoShowed{}, &core.BookingMovedTo{}, &core.ChangeProposed{},

@@ -55,7 +55,7 @@ func (f *roomFold) applyListing(e *Entry) (outcome Outcome, why string, mine boo
 		f.consents[e.Ref] = e
 	case *RoomListed:
 		return Void, "born_already", true
-	case *RoomOwner, *RoomPhotosErased, *RoomOffered, *CommuteStated:
+	case *RoomOwner, *RoomPhotosErased, *RoomOffered, *CommuteStated, *RoomWithheld:
 	case *RoomChanged, *RecordEdited, *RoomPriced, *RoomMoved, *RoomReconfirmed, *RoomChecked, *RoomDeclared, *RoomClaimed, *RoomPhotoAdded, *RoomPhotoRemoved, *RoomBlockAsked:
 	default:
 		return Applied, "", false
@@ -118,7 +118,7 @@ func (f *roomFold) changeListing(e *Entry, actor Actor) (Outcome, string) {
 	on := at.Date()
 	switch fact := e.Fact.(type) {
 	case *RoomMoved:
-		return f.move(actor, fact, on)
+		return f.move(actor, fact, at)
 	case *RoomOwner:
 		return r.nameOwner(f.sys, actor, fact, e)
 	case *RoomPhotosErased:
@@ -129,6 +129,8 @@ func (f *roomFold) changeListing(e *Entry, actor Actor) (Outcome, string) {
 		return f.claim(e, actor, fact, on)
 	case *RoomBlockAsked:
 		return f.askToBlock(e, actor, fact, on)
+	case *RoomWithheld:
+		return f.withhold(e, actor, fact)
 	case *RoomChecked:
 		switch {
 		case !fact.Until.IsZero() && !fact.Until.Valid():
@@ -217,8 +219,8 @@ func (f *roomFold) change(e *Entry, actor Actor, next *RoomFacts, on Date) (Outc
 }
 
 // move changes the listing's state. Only a coordinator may suspend a room or lift a suspension.
-func (f *roomFold) move(actor Actor, fact *RoomMoved, on Date) (Outcome, string) {
-	r := f.room
+func (f *roomFold) move(actor Actor, fact *RoomMoved, at Instant) (Outcome, string) {
+	r, on := f.room, at.Date()
 	coordinator := actor.Roles.Has(RoleCoordinator)
 	switch {
 	case fact.To == RoomDraft || fact.To > RoomRetired:
@@ -240,6 +242,7 @@ func (f *roomFold) move(actor Actor, fact *RoomMoved, on Date) (Outcome, string)
 		r.ConfirmedOn = max(r.ConfirmedOn, on)
 	}
 	r.State, r.Reason = fact.To, fact.Reason
+	r.pausedForHost, r.MovedAt, r.MovedBy = false, at, actor.Person
 	return Applied, ""
 }
 

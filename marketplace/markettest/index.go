@@ -114,6 +114,9 @@ func (x memoryIndex) Searching() ([]core.ID, error) {
 
 func (memoryIndex) IsPartial() bool { return false }
 
+// IsCatchingUp is false, because these computers have no backups.
+func (memoryIndex) IsCatchingUp() bool { return false }
+
 func (memoryIndex) Reference() (*assets.Reference, error) { return assets.Builtin() }
 
 func (x memoryIndex) BedsOf(guest core.ID) (all []command.PlannedBed, _ error) {

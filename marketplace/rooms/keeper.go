@@ -11,7 +11,8 @@ import (
 // KeeperMayBegin reports whether a new keeper has all entries of the earlier ones. Until then it must not decide, or it could
 // book a night twice.
 func KeeperMayBegin(v command.View, e *core.Epoch) bool {
-	return !slices.ContainsFunc(e.After, func(last core.Ref) bool { return last.Seq > 0 && !v.Complete(last) })
+	isIncomplete := func(last core.Ref) bool { return last.Seq > 0 && !v.Complete(last) }
+	return !slices.ContainsFunc(e.After, isIncomplete) && !v.Index().IsCatchingUp()
 }
 
 // HandKeeper hands a room's calendar to another device of the same person, or to one in the host's organisation,

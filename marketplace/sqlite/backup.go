@@ -26,7 +26,7 @@ var ErrBackedUpDamage = errors.New("the backup has damaged records")
 const snapshotName = "snapshot.db"
 
 // Backup writes an encrypted snapshot of the data to a new file while others keep reading and writing. On return the
-// file is on disk, and its records have been checked. It never contains a key. Backup fails with Refused if the file exists, with
+// file is on disk, and its records have been checked. No key in it opens without a recovery file. Backup fails with Refused if the file exists, with
 // Unavailable if it cannot be written, and with [ErrBackedUpDamage].
 func (s *Store) Backup(ctx context.Context, file string, progress Progress) error {
 	return db.Explain(s.backup(ctx, file, progress))
@@ -38,10 +38,13 @@ func (s *Store) backup(ctx context.Context, file string, progress Progress) erro
 	}
 	var copied snapshot
 	defer copied.discard()
-	var readers []identity.Recipient
+	var lock backupLock
 	var sound bool
 	err := s.ask(ctx, func(a *asking) (err error) {
-		if readers, err = a.backupReaders(ctx); err != nil {
+		if lock.readers, err = a.backupReaders(ctx); err != nil {
+			return err
+		}
+		if err := a.addSpare(ctx, &lock); err != nil {
 			return err
 		}
 		if err := copied.take(ctx, s, a.querier.(reader).Conn, progress); err != nil {
@@ -53,7 +56,7 @@ func (s *Store) backup(ctx context.Context, file string, progress Progress) erro
 	if err != nil {
 		return err
 	}
-	if err := saveBackup(file, copied.pages, readers); err != nil || sound {
+	if err := saveBackup(file, copied.pages, lock); err != nil || sound {
 		return err
 	}
 	e := core.Errorf(core.Damaged, "Settle has saved a backup, but some records on this computer are damaged. "+
@@ -78,12 +81,12 @@ func (a *asking) backupReaders(ctx context.Context) (readers []identity.Recipien
 }
 
 // saveBackup gives the file its name only once it is on the disk.
-func saveBackup(file string, pages io.Reader, readers []identity.Recipient) error {
+func saveBackup(file string, pages io.Reader, lock backupLock) error {
 	part := file + ".part"
 	if err := removeIfExists(part); err != nil { // left by an interrupted backup
 		return err
 	}
-	err := writeBackup(part, pages, readers)
+	err := writeBackup(part, pages, lock)
 	if err == nil {
 		err = disk.RenameOrCopy(part, file)
 	}

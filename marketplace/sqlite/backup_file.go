@@ -3,32 +3,50 @@ package sqlite
 import (
 	"bufio"
 	"bytes"
+	"encoding/base64"
 	"errors"
 	"io"
 	"os"
 	"path/filepath"
 
+	"settle.example/settle/internal/disk"
+	"settle.example/settle/marketplace/computer"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/sqlite/db"
 	"settle.example/settle/sync/identity"
 )
 
-// A backup is this line, and then an age file of the database. Up to 0.12.0, it was the database itself.
+// A backup is one of these lines, and then an age file of the database. Up to 0.12.0, it was the database itself.
 const (
 	backupHead    = "settle backup 1\n"
+	spareHead     = "settle backup 2\n" // the next line is a sealed [identity.Spare], in base64
 	anyBackupHead = "settle backup "
+
+	maxSpareLine = 1 << 20
 )
 
-func writeBackup(path string, pages io.Reader, readers []identity.Recipient) (err error) {
+// backupLock says who can restore a backup.
+type backupLock struct {
+	readers []identity.Recipient
+	spare   []byte // only if a new recovery file is among the readers
+}
+
+func (l backupLock) head() string {
+	if l.spare == nil {
+		return backupHead
+	}
+	return spareHead + base64.StdEncoding.EncodeToString(l.spare) + "\n"
+}
+
+func writeBackup(path string, pages io.Reader, lock backupLock) (err error) {
 	file, err := os.OpenFile(path, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600)
 	if err != nil {
 		return err
 	}
 	defer func() { err = errors.Join(err, file.Close()) }()
-	if _, err := file.WriteString(backupHead); err != nil {
+	if _, err := file.WriteString(lock.head()); err != nil {
 		return err
 	}
-	encrypted, err := identity.EncryptFile(file, readers)
+	encrypted, err := identity.EncryptFile(file, lock.readers)
 	if err != nil {
 		return err
 	}
@@ -69,17 +87,54 @@ func (s *Store) CheckBackup(path string, stepped func() error) (err error) {
 // openBackup returns the database in a backup of any version, or in a copied data file. It fails with
 // [identity.ErrNotForYou] if none of the keys fits.
 func openBackup(file io.Reader, keys []identity.Key) (io.Reader, error) {
-	r := bufio.NewReader(file)
+	r := bufio.NewReaderSize(file, maxSpareLine)
 	head, _ := r.Peek(len(backupHead)) // a short file is found to be damaged later
 	if !bytes.HasPrefix(head, []byte(anyBackupHead)) {
 		return r, nil
 	}
-	if string(head) != backupHead {
+	if _, err := readBackupHead(r); err != nil {
+		return nil, err
+	}
+	return identity.DecryptFile(r, keys...)
+}
+
+// readBackupHead reads what precedes the age file. spare is nil if the backup has none.
+func readBackupHead(r *bufio.Reader) (spare []byte, _ error) {
+	head, err := r.ReadSlice('\n')
+	switch {
+	case err != nil:
+		return nil, identity.ErrDamaged
+	case string(head) == backupHead:
+		return nil, nil
+	case string(head) != spareHead:
 		return nil, core.Errorf(core.Unavailable, "This backup was made by a newer version of Settle. "+
 			"Install the latest version, then restore it again.")
 	}
-	if _, err := r.Discard(len(backupHead)); err != nil {
-		return nil, db.ErrDamaged
+
+	line, err := r.ReadSlice('\n')
+	if err == nil {
+		spare, err = base64.StdEncoding.AppendDecode(nil, line)
 	}
-	return identity.DecryptFile(r, keys...)
+	if err != nil {
+		return nil, identity.ErrDamaged
+	}
+	return spare, nil
+}
+
+// spareIn opens the spare key of a backup that a new recovery file has just opened.
+func spareIn(path string, key identity.Key) (_ *identity.Spare, err error) {
+	file, err := os.Open(path)
+	if err != nil {
+		return nil, computer.Unreadable(path, err)
+	}
+	defer func() { err = errors.Join(err, file.Close()) }()
+	watched := &disk.Reader{From: file}
+	sealed, _ := readBackupHead(bufio.NewReaderSize(watched, maxSpareLine)) // without one, the backup is read-only
+	if watched.Err != nil {
+		return nil, computer.Unreadable(path, watched.Err)
+	}
+	if spare, err := identity.OpenSpare(sealed, key); err == nil {
+		return &spare, nil
+	}
+	return nil, nil
 }

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"settle.example/settle/internal/disk"
+	"settle.example/settle/marketplace/computer"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite/db"
 	"settle.example/settle/sync/identity"
@@ -20,8 +21,11 @@ type Restoring struct {
 	Options    Options
 	// AsRegistrar also uses the recovery file to make the backup's owner a registrar. A partial backup is then refused.
 	AsRegistrar bool
+	// CheckOwner may be nil. It is told whose backup it is before anything changes, and stops the restore by failing.
+	CheckOwner func(computer.BackupOwner) error
 
-	root *identity.Recovery // the keys in the recovery file, if there is one
+	root  *identity.Recovery // the keys in the recovery file, if there is one
+	spare *identity.Spare    // what a replacement file found in the backup
 }
 
 // Restored is the result of Restore.
@@ -72,9 +76,15 @@ func restore(ctx context.Context, file, dir string, r Restoring) (*Store, Restor
 		if err != nil {
 			return nil, Restored{}, recoveryUnread(err)
 		}
+		if root.IsReplacement() && r.AsRegistrar {
+			return nil, Restored{}, errReplacementAppointsNobody
+		}
 		r.root = &root
 	}
 	missing, err := r.fetch(ctx, file, coming)
+	if err == nil && r.root != nil && r.root.IsReplacement() {
+		r.spare, err = spareIn(file, r.root.Backups)
+	}
 	if err != nil {
 		return nil, Restored{}, errors.Join(err, removeDatabase(coming))
 	}
@@ -119,7 +129,11 @@ func restore(ctx context.Context, file, dir string, r Restoring) (*Store, Restor
 	if done.MayWrite {
 		done.Sentence = sinceTheBackup + s.leftToDo(ctx, r.root != nil)
 	}
-	if now, _ := s.Protection(); done.MayWrite && before.Way == identity.WayPassphrase && now != before.Way {
+	switch now, _ := s.Protection(); {
+	case !done.MayWrite:
+	case now == identity.WayPassphrase && r.root != nil:
+		done.Sentence += " The passphrase that you gave for this computer is now the one that unlocks it."
+	case now != identity.WayPassphrase && before.Way == identity.WayPassphrase:
 		done.Sentence += " This computer no longer has a passphrase. Set a new one in Settings (or with settlectl passphrase set)."
 	}
 	if done.Damaged, err = s.checkRestored(ctx); err != nil {

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"settle.example/settle/internal/disk"
+	"settle.example/settle/marketplace/computer"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite/db"
 	"settle.example/settle/sync/identity"
@@ -123,7 +124,7 @@ func (r Restoring) fetchPages(ctx context.Context, file, to string, withLog bool
 	dir := filepath.Dir(to)
 	keys, locked := r.Options.locks(dir).decryptionKeys(dir)
 	if r.root != nil {
-		keys = append(keys, r.root.Rings...)
+		keys = append(append(keys, r.root.Rings...), r.root.Backups)
 	}
 	switch err := copyFile(ctx, file, to, keys, r.Progress); {
 	case errors.Is(err, identity.ErrNotForYou):
@@ -155,6 +156,9 @@ func (r Restoring) fetchPages(ctx context.Context, file, to string, withLog bool
 // noKey says what is needed to open an encrypted backup.
 func (r Restoring) noKey(locked error) error {
 	switch {
+	case r.root != nil && r.root.IsReplacement():
+		return core.Errorf(core.Invalid, "This recovery file does not open the backup. It only opens backups that were made after "+
+			"their owner agreed to use it. Nothing was changed. Try a later backup, or the first recovery file.")
 	case r.root != nil:
 		return core.Errorf(core.Invalid, "This recovery file does not open the backup, so they may be for "+
 			"different systems. Nothing was changed. Use the file that was created when this system was set up.")
@@ -162,8 +166,9 @@ func (r Restoring) noKey(locked error) error {
 		return locked
 	}
 	return core.Errorf(core.Refused, "This backup is encrypted, and this computer does not have its key. "+
-		"Nothing was changed. Restore it again with your scheme’s recovery file (--recovery in settlectl). "+
-		"If you do not have that file, ask your Settle registrar (who manages access).")
+		"Nothing was changed. If you are a host or volunteer, ask your Settle registrar (who manages access) for a new invitation, "+
+		"which brings back your records. Otherwise, ask them for your scheme’s recovery file, and restore again with it "+
+		"(--recovery in settlectl).")
 }
 
 // copyFile copies a file, and decrypts it if it is an encrypted backup. Only the owner can read the copy.
@@ -180,7 +185,13 @@ func copyFile(ctx context.Context, from, to string, keys []identity.Key, progres
 	if err != nil {
 		return err
 	}
-	pages, err := openBackup(in, keys)
+	watched := &disk.Reader{From: in}
+	defer func() {
+		if watched.Err != nil {
+			err = computer.Unreadable(from, watched.Err)
+		}
+	}()
+	pages, err := openBackup(watched, keys)
 	if err != nil {
 		return err
 	}
@@ -225,7 +236,9 @@ func inWALMode(file string) (bool, error) {
 		return false, err
 	}
 	var header [20]byte
-	_, err = f.ReadAt(header[:], 0)
+	if _, err = f.ReadAt(header[:], 0); err != nil {
+		err = computer.Unreadable(file, err)
+	}
 	return header[18] == 2, errors.Join(err, f.Close())
 }
 

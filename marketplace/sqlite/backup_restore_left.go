@@ -15,6 +15,26 @@ const (
 	restoredFor = 30 * day
 )
 
+// checkOwner is for the backup s. The recovery file opens anyone's, and makes this computer theirs.
+func (s *Store) checkOwner(ctx context.Context, self core.DeviceID, check func(computer.BackupOwner) error) error {
+	if check == nil {
+		return nil
+	}
+	owner, err := get(ctx, s.askEvenIfRemoved, func(a *asking) (owner computer.BackupOwner, err error) {
+		if d := a.sys.Devices[self]; d != nil {
+			owner.Name, err = a.person(ctx, d.Person)
+		}
+		if err == nil {
+			owner.LastSaved, err = a.lastSavedBy(ctx, self)
+		}
+		return owner, err
+	})
+	if err != nil {
+		return badBackup(err)
+	}
+	return check(owner)
+}
+
 // noteRestored is for the backup s, whose own notes are about the backup before it.
 func (s *Store) noteRestored(ctx context.Context, self core.DeviceID) error {
 	seq, err := s.Length(ctx)
@@ -22,6 +42,9 @@ func (s *Store) noteRestored(ctx context.Context, self core.DeviceID) error {
 		return err
 	}
 	if err := s.publishNote(ctx, settingRestoredFrom, [32]byte(self)); err != nil {
+		return err
+	}
+	if err := s.publishNote(ctx, settingCatchingUp, true); err != nil {
 		return err
 	}
 	return s.NoteBackup(ctx, core.Ref{Device: self, Seq: seq})
@@ -34,13 +57,17 @@ func (a *asking) readRestored(ctx context.Context, u *today.Uncopied, plan compu
 	if err != nil || old == nil || old.Person != a.me.Person || a.now > note.at()+restoredFor {
 		return err
 	}
+	former, err := readNote[[]formerKey](ctx, a, settingFormer)
 	first := firstKeyOf(a.sys, old.ID)
-	if first == firstKeyOf(a.sys, a.self) {
-		return nil
+	wasInThisFolder := slices.ContainsFunc(former.What, func(k formerKey) bool { return firstKeyOf(a.sys, k.Device) == first })
+	if isSameComputer := wasInThisFolder && first == firstKeyOf(a.sys, a.self); err != nil || isSameComputer {
+		return err
 	}
+
 	u.NotResumed = plan.Made.IsZero()
 	for id, d := range a.sys.Devices {
-		if !d.Revoked && firstKeyOf(a.sys, id) == first {
+		// After a restore with a new recovery file, this computer's key continues the old one's.
+		if !d.Revoked && firstKeyOf(a.sys, id) == first && id != a.self {
 			u.OldKeys = append(u.OldKeys, id)
 		}
 	}
@@ -80,4 +107,10 @@ func (s *Store) leftToDo(ctx context.Context, usedRecovery bool) (said string) {
 		}
 	}
 	return said
+}
+
+func (a *asking) lastSavedBy(ctx context.Context, device core.DeviceID) (core.Instant, error) {
+	var newest core.Clock
+	_, err := one(ctx, a, "SELECT clock FROM device WHERE key = ?", []any{device}, &newest)
+	return newest.Instant(), err
 }

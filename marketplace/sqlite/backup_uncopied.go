@@ -28,7 +28,7 @@ func (s *Store) BackupPlanChanged() {
 	s.watch.notifyLocal(core.Change{Kinds: []core.AggregateKind{core.AggregateSystem}})
 }
 
-// readUncopied reads the state of backups, and finds the oldest work that is neither on another computer nor in a backup.
+// readUncopied reads the state of backups, and finds the oldest work that is neither on another full computer nor in a backup.
 func (a *asking) readUncopied(ctx context.Context, rows *today.Rows) error {
 	m, err := readMeta(ctx, a)
 	if err != nil {
@@ -37,7 +37,12 @@ func (a *asking) readUncopied(ctx context.Context, rows *today.Rows) error {
 	u, plan := &rows.Uncopied, computer.ReadBackupPlan(a.s.dir, m.system)
 	u.Automatic, u.Problem, u.Damaged = plan.Folder != "", plan.Problem, plan.Problem != "" && plan.IsDamaged()
 	u.Recovery = a.s.Recovery()
-	if u.Automatic && u.Recovery.Path == "" && a.me.Roles.Has(core.RoleRegistrar) {
+	if u.Renewal, err = computer.RenewalOf(trialView{ctx, a}); err != nil {
+		return err
+	}
+	founder, _ := a.sys.ActorOf(a.sys.Founded.Device)
+	needsFile := u.Automatic || !a.sys.Rehearsal && !founder.Roles.Has(core.RoleRegistrar)
+	if needsFile && u.Recovery.Path == "" && a.me.Roles.Has(core.RoleRegistrar) {
 		kept, err := a.isRecoveryKept(ctx)
 		if err != nil {
 			return err
@@ -48,7 +53,7 @@ func (a *asking) readUncopied(ctx context.Context, rows *today.Rows) error {
 		return err
 	}
 	standing, err := a.delivery(ctx)
-	if err != nil || standing.Latest <= standing.Shared { // both are zero in the demo
+	if err != nil || standing.Latest <= standing.Copied { // both are zero in the demo
 		return err
 	}
 	backup, err := readNote[backedUp](ctx, a, settingBackedUp)
@@ -56,7 +61,7 @@ func (a *asking) readUncopied(ctx context.Context, rows *today.Rows) error {
 		return err
 	}
 	u.Never = backup.At == 0
-	if u.Since, err = a.oldestUncopied(ctx, standing.Shared, backup.What); err != nil || u.Since.IsZero() {
+	if u.Since, err = a.oldestUncopied(ctx, standing.Copied, backup.What); err != nil || u.Since.IsZero() {
 		return err
 	}
 	if standing.Since.IsZero() {
@@ -66,7 +71,7 @@ func (a *asking) readUncopied(ctx context.Context, rows *today.Rows) error {
 		}
 		u.Connected = compared.at()
 	}
-	u.Alone = len(standing.Others) == 0
+	u.Alone = !standing.HasOtherFull()
 	return nil
 }
 
@@ -97,7 +102,9 @@ func (a *asking) oldestUncopied(ctx context.Context, shared uint64, backup backe
 func (a *asking) heldElsewhere(ctx context.Context, log int64) (seq uint64, err error) {
 	others, err := a.otherComputers(ctx, log)
 	for _, c := range others {
-		seq = max(seq, c.Holds)
+		if !c.IsPartial {
+			seq = max(seq, c.Holds)
+		}
 	}
 	return seq, err
 }

@@ -21,6 +21,9 @@ import (
 // refusals, it fails with NotAMember if this device may not write, and with Unavailable if the disk or the clock
 // prevents it.
 func (s *Store) Do(ctx context.Context, c command.Command) (command.Receipt, error) {
+	if s.beforeRemoving != nil && members.IsRemoval(c) {
+		s.beforeRemoving(ctx, s)
+	}
 	return s.do(ctx, c, func(*tx, command.Receipt) error { return nil })
 }
 

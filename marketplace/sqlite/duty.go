@@ -28,6 +28,11 @@ func (t *tx) oweAllDuties(ctx context.Context) error { return t.set(ctx, setting
 // duty can be left out.
 func (w *logWriter) scheduleOwed(ctx context.Context) error {
 	t := w.t
+	if t.membersChanged {
+		if err := t.endCatchingUpIfAlone(ctx); err != nil {
+			return err
+		}
+	}
 	owed, err := one(ctx, t, `SELECT 1 FROM setting WHERE key = ?`, []any{settingAllDuties}, nil)
 	if err != nil || !owed || w.actor.Person.IsZero() {
 		return err

@@ -74,6 +74,9 @@ func (s *Store) CaughtUp(ctx context.Context) error {
 	if err := s.becomeFull(ctx); err != nil {
 		return err
 	}
+	if err := s.endCatchingUpIfLevel(ctx); err != nil {
+		return err
+	}
 	return s.takeBackCalendars(ctx)
 }
 

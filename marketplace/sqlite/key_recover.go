@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/privacy/accesslog"
 	"settle.example/settle/sync/identity"
 	"settle.example/settle/sync/oplog"
 )
@@ -25,6 +26,18 @@ func (s *Store) RecoverFrom(ctx context.Context, file, passphrase string, stolen
 	if err != nil {
 		return recoveryUnread(err)
 	}
+	if rec.IsReplacement() {
+		return errReplacementAppointsNobody
+	}
+	if err := s.recoverWith(ctx, rec, stolen, since); err != nil {
+		return err
+	}
+	// Only a reminder to look for the file depends on this.
+	_ = accesslog.Export{File: accesslog.RecoveryFile}.Record(ctx, s)
+	return nil
+}
+
+func (s *Store) recoverWith(ctx context.Context, rec identity.Recovery, stolen core.DeviceID, since core.Instant) error {
 	return s.write(ctx, func(t *tx) error {
 		if rec.System != t.meta.system {
 			return core.Errorf(core.Invalid, "This recovery file is for another system. "+

@@ -176,24 +176,29 @@ func (s *Store) announceRecoveryKept(ctx context.Context) {
 	}
 }
 
-// IsRecoveryKept reports whether the scheme's recovery file is known to be outside the founder's data folder. Until then,
+// IsRecoveryKept reports whether the scheme's recovery file is known to be with a registrar. Until then,
 // a lost computer could leave nobody able to open an encrypted backup.
 func (s *Store) IsRecoveryKept(ctx context.Context) (bool, error) {
 	return get(ctx, s.askEvenIfRemoved, func(a *asking) (bool, error) { return a.isRecoveryKept(ctx) })
 }
 
+// isRecoveryKept only believes a present registrar, because anyone else may have left with the file.
 func (a *asking) isRecoveryKept(ctx context.Context) (bool, error) {
 	if a.s.Recovery().Path != "" {
 		return false, nil
 	}
-	for _, d := range a.sys.Devices {
-		if d.Root { // somebody has used it
+	isRegistrars := func(device core.DeviceID) bool {
+		d := a.sys.Devices[device]
+		return d != nil && a.sys.Reachable(d.Person) && a.sys.Persons[d.Person].Roles.Has(core.RoleRegistrar)
+	}
+	for id, d := range a.sys.Devices {
+		if wasRestoredWithIt := d.Root && !a.sys.IsRecovery(id); wasRestoredWithIt && isRegistrars(id) {
 			return true, nil
 		}
 	}
 	saved, err := entriesWhere(ctx, a.querier, "id IN (SELECT entry FROM statement WHERE kind = ?)", core.DetailsSaved{}.Kind())
 	return slices.ContainsFunc(saved, func(e storedEntry) bool {
 		f, ok := factIn[*core.DetailsSaved](e)
-		return ok && accesslog.File(f.File) == accesslog.RecoveryFile
+		return ok && accesslog.File(f.File) == accesslog.RecoveryFile && isRegistrars(e.entry.Ref.Device)
 	}), err
 }

@@ -42,6 +42,9 @@ func takeIdentity(ctx context.Context, path, dir string, r Restoring) (why strin
 			return "", badBackup(err)
 		}
 	}
+	if err := s.checkOwner(ctx, m.self, r.CheckOwner); err != nil {
+		return "", err
+	}
 	if err := s.noteRestored(ctx, m.self); err != nil {
 		return "", err
 	}
@@ -73,6 +76,7 @@ func takeIdentity(ctx context.Context, path, dir string, r Restoring) (why strin
 type proof struct {
 	old    *identity.Device // ProofSuccessor: the predecessor
 	namer  *identity.Device // signs for the new device: old or its predecessor
+	rings  []identity.Key   // that old held, if it is only a spare
 	root   identity.Recovery
 	person core.ID // ProofRoot
 
@@ -131,10 +135,15 @@ func (s *Store) findProof(sys *core.System, m meta, r Restoring) (*proof, string
 			return &proof{old: old}, "", nil
 		}
 	}
+	if r.spare != nil {
+		if _, isMember := sys.ActorOf(core.DeviceID(r.spare.Signer.ID())); isMember {
+			return &proof{old: r.spare.Signer, rings: r.spare.Rings}, "", nil
+		}
+	}
 	if r.root == nil && locked != nil {
 		return nil, "", locked // the passphrase would open a key
 	}
-	if r.root == nil {
+	if r.root == nil || r.root.IsReplacement() {
 		return nil, "The backup has been restored as read-only. To make changes, ask your Settle registrar (who manages " +
 			"access) to invite you, then open the invitation on this computer. " +
 			"Or restore again with the recovery file (settlectl restore --recovery).", nil
@@ -277,7 +286,7 @@ func (t *tx) inheritRings(ctx context.Context, next *identity.Device, p *proof) 
 		if !belongs(actor, r.For) {
 			continue
 		}
-		key, ok, err := t.s.openRing(ctx, t, r, keys...)
+		key, ok, err := p.ringKey(ctx, t, r, keys)
 		if err != nil {
 			return err
 		}
@@ -293,6 +302,16 @@ func (t *tx) inheritRings(ctx context.Context, next *identity.Device, p *proof) 
 		}
 	}
 	return nil
+}
+
+// ringKey returns a ring's key from a spare, or else from a grant that one of the keys opens.
+func (p *proof) ringKey(ctx context.Context, t *tx, r *core.Ring, keys []identity.Key) (identity.Key, bool, error) {
+	for _, key := range p.rings {
+		if key.Recipient() == r.Recipient {
+			return key, true, nil
+		}
+	}
+	return t.s.openRing(ctx, t, r, keys...)
 }
 
 // settingBegun records the current key and when its use began, as "<device> <Unix seconds>".

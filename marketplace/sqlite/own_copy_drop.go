@@ -29,6 +29,7 @@ func (k *taking) drop(isComplete bool) (finish func() error, _ error) {
 		return nil, err
 	}
 	var doomed []int64
+	isComplete = isComplete && !awaitsNodeRole(k.sys, t.meta.self)
 	if isComplete {
 		if doomed, isComplete, err = k.unneeded(ownLogs, othersLogs); err != nil {
 			return nil, err
@@ -68,6 +69,18 @@ func (k *taking) drop(isComplete bool) (finish func() error, _ error) {
 		}
 		return errors.Join(t.noteDropped(k.ctx, before), t.forgetStrangers(k.ctx))
 	}, nil
+}
+
+// awaitsNodeRole reports whether a computer was chosen as the always-on one before that needed a role. It gets the role
+// as soon as a registrar upgrades, so it must keep its records and backups until then.
+func awaitsNodeRole(sys *core.System, self core.DeviceID) bool {
+	me, isMember := sys.ActorOf(self)
+	return isMember && sys.WasNamed(self) && !sys.Persons[me.Person].EverHeld(core.FullRoles)
+}
+
+// HasDroppedRecords reports whether this computer is to hold only its user's records, in its backups too.
+func (s *Store) HasDroppedRecords(ctx context.Context) (bool, error) {
+	return get(ctx, s.askEvenIfRemoved, func(a *asking) (bool, error) { return a.partial && !awaitsNodeRole(a.sys, a.self), nil })
 }
 
 // wholeLogs returns the numbers of the logs that she keeps, and the heads of the others that are here.

@@ -34,6 +34,12 @@ func (s *Store) TakeExcerpt(ctx context.Context, x *excerpt.Excerpt, runs ...*op
 		if err := k.take(); err != nil {
 			return err
 		}
+		// Only an answer that names her new key is sure to be later than a restore.
+		if refOf(x.For).Device == t.meta.self {
+			if err := t.endCatchingUp(ctx); err != nil {
+				return err
+			}
+		}
 		done.Entries += len(k.added)
 		return t.finishAppend(ctx, &done)
 	})

@@ -31,6 +31,9 @@ func (s *Store) Landmarks(ctx context.Context) (marks computer.Landmarks, err er
 			}
 		}
 		marks.IsOnlyFull = a.isOnlyFull()
+		if marks.WasRestored, err = hasYetToCatchUp(ctx, a); err != nil {
+			return err
+		}
 		var last core.Clock
 		const query = "SELECT (SELECT count(*) FROM erased), (SELECT clock FROM device WHERE key = ?)"
 		if _, err = one(ctx, a, query, []any{a.self}, &marks.Erased, &last); err != nil {

@@ -161,7 +161,10 @@ func (a *asking) delivery(ctx context.Context) (s computer.Standing, err error) 
 	if s.Others, err = a.otherComputers(ctx, log); err != nil {
 		return s, err
 	}
-	s.Since, s.Now = first.at(), a.now
+	if s.IsCatchingUp, err = a.isCatchingUp(ctx); err != nil {
+		return s, err
+	}
+	s.Since, s.Now, s.IsPartial = first.at(), a.now, a.partial
 	s.Summarise()
 	if err := a.markAhead(ctx, s.Others, ahead); err != nil {
 		return s, err

@@ -69,6 +69,7 @@ func (a *asking) taskRows(ctx context.Context, q today.Query) (rows *today.Rows,
 	}
 	if a.me.Device == a.self { // these depend on this device's keys and notes
 		readers = append(readers, a.readHomes, a.readComputer, a.readUndone, a.readHeldUp, a.readAccess, a.readHandovers, a.readSafety)
+		readers = append(readers, a.readEndedLogs, a.readStrayAnswers)
 		readers = append(readers, a.readDelivery, a.readIdle, a.readCancellations, a.readReminders)
 		readers = append(readers, a.readUncopied, a.readWaitingMatches)
 	}

@@ -39,6 +39,8 @@ type Options struct {
 	FirstSettings map[string]string
 	// Folder is this computer's folder for application data. Messages suggest it when a folder is unsuitable.
 	Folder string
+	// BeforeRemoving may be nil. It runs before a [members.Removal] is decided, to take in what that member had shared.
+	BeforeRemoving func(ctx context.Context, s *Store)
 	// RefuseReal, if not nil, is the error with which Open, Join and Restore refuse a system that is no rehearsal,
 	// before they write any entry. It keeps a set time away from real data.
 	RefuseReal error
@@ -58,6 +60,7 @@ type Store struct {
 	closed          chan struct{}
 	closing         sync.Once
 	locks           *keyLocks
+	beforeRemoving  func(context.Context, *Store)
 	machine         string       // see machineSum
 	host            string       // the sum of MachineID, while machine is that of a disk
 	copyExpires     atomic.Int64 // in Unix seconds; 0 without a copy from before an update

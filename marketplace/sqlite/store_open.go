@@ -79,6 +79,7 @@ func openAt(path, dir string, o Options) (*Store, error) {
 	s := &Store{
 		dir: dir, timeSet: o.Now != nil, now: o.Now, writer: make(chan *conn, 1), readers: readers{pool}, file: w, closed: make(chan struct{}),
 		locks: o.locks(dir), machine: machineSum(o.MachineID), suggestedFolder: o.suggestedFolder(),
+		beforeRemoving: o.BeforeRemoving,
 	}
 	if s.now == nil {
 		s.now = time.Now

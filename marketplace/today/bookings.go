@@ -88,7 +88,7 @@ func (r *reader) findNextAnswer(b booking) {
 		})
 	case b.State == core.StateAccepted && inTime && b.forGuest && !b.Suspended && !b.HostLeft && !r.isDisplaced(b.ID):
 		r.addConfirm(b)
-	case b.State == core.StateAccepted && !inTime && b.forHost && b.Held:
+	case b.State == core.StateAccepted && !inTime && b.forHost && b.Held && !r.rows.Delivery.IsCatchingUp:
 		r.addForBooking(b, command.TaskReleaseNights, b.Deadline, func(row bookings.BookingRow) text {
 			return text{
 				title:  fmt.Sprintf("The booking for %s was not confirmed in time", row.Guest),

@@ -1,6 +1,7 @@
 package today
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
@@ -32,11 +33,11 @@ func (r *reader) findUndoneBookings() {
 			t.kind = taskBookingMissing
 		}
 		r.add(t, func() text {
-			title, advice := describeLoss(l, forGuest)
+			title, advice := describeLoss(l, forGuest, cmp.Or(r.PersonName(l.Was.Lead), "their recruitment lead"))
 			return text{
 				title: fmt.Sprintf(title, r.lostGuest(l, forGuest)),
 				detail: sentences(fmt.Sprintf("It was for %s.", l.Was.Dates),
-					"Some changes stopped counting because a computer was restored to an earlier state, was copied or had the wrong date.", advice),
+					"Some changes stopped counting because a computer was lost, was restored to an earlier state, was copied or had the wrong date.", advice),
 			}
 		})
 	}
@@ -54,7 +55,7 @@ func (r *reader) lostGuest(l bookings.ForkLoss, forGuest bool) string {
 }
 
 // describeLoss returns a title with a place for the guest's name, and what to do.
-func describeLoss(l bookings.ForkLoss, forGuest bool) (title, advice string) {
+func describeLoss(l bookings.ForkLoss, forGuest bool, lead string) (title, advice string) {
 	title = "The booking for %s is no longer confirmed"
 	if l.Was.State == core.StateAccepted {
 		title = "The request for %s is no longer accepted"
@@ -71,7 +72,7 @@ func describeLoss(l bookings.ForkLoss, forGuest bool) (title, advice string) {
 	}
 	switch {
 	case !forGuest:
-		return title, "The guest may still be relying on the room. Contact their recruitment lead before you offer these nights to anyone else."
+		return title, "The guest may still be relying on the room. Contact " + lead + " before you offer these nights to anyone else."
 	case l.Is.State == core.StateAccepted:
 		return title, "The host’s answer has been restored. Confirm the booking again."
 	case l.Is.State == core.StateRequested:

@@ -3,6 +3,7 @@ package today
 import (
 	"cmp"
 
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/computer"
 	"settle.example/settle/marketplace/core"
@@ -66,22 +67,45 @@ func (r *reader) findBackupTasks() {
 	if u.RecoveryUnheardOf { // the founder may have left, or never upgraded
 		r.addWorded(task{kind: taskMoveRecovery}, text{
 			title: "Check that the recovery file is somewhere safe",
-			detail: "It may still be on the computer where " + r.ownerName(r.sys.Founded.Device) + " set up Settle. " +
-				"No backup opens on another computer without it, so you could lose any work that has not been shared. " +
-				"Ask them to move or print it, or find it yourself.",
+			detail: "No backup opens on another computer without it, so you could lose any work that has not been shared. " +
+				"Ask " + r.ownerName(r.sys.Founded.Device) + ", who set up Settle, or the last registrar. " +
+				"If nobody can find it, make a new recovery file.",
 			ways: []command.Way{{Label: "I have seen it in a safe place", Do: accesslog.Export{File: accesslog.RecoveryFile}}},
 		})
 	}
+	r.findNewRecoveryFile()
 	for _, key := range u.OldKeys {
 		r.addWorded(task{kind: taskRemoveOld, about: r.me.Person}, text{
 			title: "Remove your old computer if you no longer use it",
-			detail: "You restored a backup from computer " + shortID(key) + ", which still has access. " +
+			detail: "You restored the backup of " + r.nameOf(r.me.Person) + " from computer " + shortID(key) + ", which still has access. " +
+				"If that is not you, do not remove it, and restore your own backup instead. " +
 				"If you share with colleagues, get their latest changes first. " +
 				"If someone else may have used that computer, remove it in People instead, and enter the date it was lost.",
 			ways: []command.Way{{Label: "Remove old computer", Do: members.RevokeDevice{Device: key}}},
 		})
 	}
 	r.findUncopiedWork()
+}
+
+// findNewRecoveryFile asks everyone whose backups it could open, and tells everyone who oversees the registrars.
+func (r *reader) findNewRecoveryFile() {
+	u := &r.rows.Uncopied
+	awaitsAnswer := !u.Renewal.At.IsZero() && u.Renewal.Answer == 0
+	if !awaitsAnswer || !u.Automatic && !r.me.Manages() {
+		return
+	}
+	maker, number := r.ownerName(u.Renewal.By), u.Renewal.Number()
+	r.addWorded(task{kind: taskMoveRecovery}, text{
+		title: plural.Capital(maker) + " has made a new recovery file",
+		detail: "It was made on " + u.Renewal.At.Date().Long() + ", and its number is " + number + ". " +
+			"If you use it, whoever has that file and one of your later backups can act as you and read what you can, including safety reports. " +
+			"Only use it if you know that the first file was lost, and trust the person who will keep this one. " +
+			"Otherwise your backups will still need the first file.",
+		ways: []command.Way{
+			{Label: "Use it for my backups", Do: computer.AnswerRenewal{Number: number, Agree: true}},
+			{Label: "Do not use it", Do: computer.AnswerRenewal{Number: number}},
+		},
+	})
 }
 
 func (r *reader) findUncopiedWork() {

@@ -93,6 +93,8 @@ func (r *reader) findMissingNews() {
 	s, places := &r.rows.Delivery, r.me.Roles.Has(core.RoleLead|core.RoleCoordinator)
 	risk := "You may be missing new requests or changes of plan."
 	switch {
+	case s.IsCatchingUp:
+		r.addWorded(task{kind: taskBehind}, r.catchUpText(places))
 	case s.IsBehind():
 		who := "a recruitment lead"
 		if places {
@@ -106,6 +108,20 @@ func (r *reader) findMissingNews() {
 		}
 		r.addWorded(task{kind: taskNoNews}, text{title: s.NoNews(), detail: sentences(risk, s.Route.CatchUp())})
 	}
+}
+
+func (r *reader) catchUpText(placesGuests bool) text {
+	t := text{
+		title: "Get the changes made since your backup",
+		detail: sentences("Until then, this computer will not hold or release any nights, because they may have been booked since.",
+			r.advice("Ask a recruitment lead or coordinator to open Settle, and keep it open on this computer.",
+				"Send a transfer file to a recruitment lead or coordinator, then import their reply.")),
+	}
+	if placesGuests {
+		t.also = "If no other computer has all the records any more, remove the old ones in People. " +
+			"If a guest cannot wait, check with the host by phone and mark the bed as arranged."
+	}
+	return t
 }
 
 func (r *reader) whoIsAhead() string {

@@ -236,7 +236,7 @@ var kinds = map[core.TaskKind]Kind{
 	taskCheckBackups: kind(upkeep, TopicBackups, "Go to backups",
 		"computer needs its backups checked", "computers need their backups checked"),
 	taskMoveRecovery: kind(warning, TopicBackups, "Go to recovery file",
-		"recovery file needs to be moved", "recovery files need to be moved"),
+		"task is about the recovery file", "tasks are about the recovery file"),
 	taskRemoveOld: kind(warning, TopicPeople, "View people",
 		"old computer still has access", "old computers still have access"),
 	taskStalled: kind(warning, TopicComputer, "View this computer",

@@ -21,6 +21,9 @@ type Computer struct {
 	DateJumped bool            // a long way, and no other computer has agreed
 	HeldUp     []HeldUp
 	Missing    MissingWork
+	Ended      []EndedLog
+	Joined     core.Instant // when its present key did; only known if a log has ended
+	Strays     []StrayAnswer
 	Stalled    string // why its duties are not being done
 }
 
@@ -91,13 +94,14 @@ type Outsider struct {
 type Uncopied struct {
 	Since     core.Instant // when the oldest was saved; zero if there is none
 	Connected core.Instant // the last connection, if that was under a version that kept no receipts
-	Alone     bool         // there is no other computer
+	Alone     bool         // there is no other full computer
 	Never     bool         // no backup has been made away from this computer
 	Problem   string       // with automatic backups
 	Damaged   bool         // the latest of those has damaged records
 
 	Recovery          computer.RecoveryFile
-	RecoveryUnheardOf bool // for a registrar with backups: it may still be on the founder's computer
+	RecoveryUnheardOf bool // for a registrar: no present registrar is known to have seen it
+	Renewal           computer.Renewal
 
 	Automatic  bool            // backups are on
 	NotResumed bool            // a backup was recently restored on this new computer, and they have never been on here

@@ -70,7 +70,7 @@ func (c AnswerPairing) decide(v command.View, mayConsent bool) ([]core.Draft, er
 		if err := checkRoomFor(v, o, p); err != nil || !p.ConsentAt.IsZero() {
 			return nil, err
 		}
-		return []core.Draft{noteDraft(o, p, core.NoteConsent)}, nil
+		return []core.Draft{withAgreedDay(v, noteDraft(o, p, core.NoteConsent), p)}, nil
 	}
 	if o.Keeper != v.Actor().Device {
 		return nil, command.SuggestInstead(v, core.Errorf(core.Refused, "Another computer manages this offer."),
@@ -92,7 +92,15 @@ func (c AnswerPairing) decide(v command.View, mayConsent bool) ([]core.Draft, er
 	if err != nil {
 		return nil, err
 	}
-	return append(append(freed, raised...), answer), nil
+	return append(append(freed, raised...), withAgreedDay(v, answer, p)), nil
+}
+
+func withAgreedDay(v command.View, yes core.Draft, p *core.Pairing) core.Draft {
+	if p.Facts.At.IsZero() { // a buddy agrees to no day
+		return yes
+	}
+	day := p.Facts.At.Date()
+	return command.WithAgreedNights(v, yes, core.Range{From: day, To: day + 1})
 }
 
 // AcceptPairing accepts a request on any computer of the volunteer or their leads. If another computer keeps the offer,

@@ -26,7 +26,13 @@ type Recovery struct {
 	System oplog.Hash
 	Root   SigningKey
 	Rings  []Key // of the trusts' recovery rings, at most MaxRecoveryRings
+
+	// Backups is the only key in a file that stands in for a lost one. It opens later backups, and the [Spare] in each.
+	Backups Key
 }
+
+// IsReplacement reports whether the file only opens later backups.
+func (r Recovery) IsReplacement() bool { return r.Backups.secret != nil }
 
 // MaxRecoveryRings bounds the rings of a recovery file.
 const MaxRecoveryRings = 64
@@ -98,12 +104,18 @@ func readRecoveryFile(path string) ([]byte, error) {
 // FormatRecovery returns the text of a recovery file: what it is, for people, and
 // then one line for each key, which can be typed in from paper.
 func FormatRecovery(r Recovery, passphrase string) ([]byte, error) {
-	if r.Root.secret == nil || len(r.Rings) > MaxRecoveryRings {
+	var preface, mainKey string
+	switch {
+	case r.IsReplacement():
+		preface, mainKey = replacementPreface, keyLine("backups", r.Backups.secret().raw)
+	case r.Root.secret != nil && len(r.Rings) <= MaxRecoveryRings:
+		preface, mainKey = recoveryPreface, keyLine("root", r.Root.Seed())
+	default:
 		return nil, errRecoveryNoKey
 	}
+
 	var keys strings.Builder
-	seed := r.Root.Seed()
-	fmt.Fprintf(&keys, "%s\n%s\n%s\n", recoveryBegin, keyLine("system", r.System), keyLine("root", seed))
+	fmt.Fprintf(&keys, "%s\n%s\n%s\n", recoveryBegin, keyLine("system", r.System), mainKey)
 	for _, k := range r.Rings {
 		if k.secret == nil {
 			return nil, errRecoveryNoKey
@@ -113,7 +125,7 @@ func FormatRecovery(r Recovery, passphrase string) ([]byte, error) {
 	fmt.Fprintln(&keys, recoveryEnd)
 
 	var out bytes.Buffer
-	fmt.Fprintf(&out, recoveryPreface, oneLine(r.Name), r.Made.Format("2 January 2006"))
+	fmt.Fprintf(&out, preface+recoveryAdvice, oneLine(r.Name), r.Made.Format("2 January 2006"))
 	if passphrase == "" {
 		out.WriteString(keys.String())
 		return out.Bytes(), nil
@@ -135,7 +147,18 @@ It was created on %s.
 
 Anyone who has this file can appoint new registrars (who manage access) and
 unlock a lost computer's data. No backup opens on another computer without it.
+`
 
+const replacementPreface = `SETTLE RECOVERY FILE
+
+This replaces a lost recovery file for the Settle system "%s".
+It was created on %s.
+
+Anyone who has this file can restore the later backups of each computer whose
+owner has agreed to use it. It cannot appoint a registrar.
+`
+
+const recoveryAdvice = `
 * Print this file and keep the paper in a safe. Then delete the file from
   this computer.
 * Do not send it by email, and do not keep it on a shared drive.

@@ -5,6 +5,7 @@ import (
 	"crypto/subtle"
 	"encoding/base32"
 	"fmt"
+	"slices"
 	"strings"
 )
 
@@ -79,19 +80,27 @@ func parseRecoveryLines(lines []string, number int) (r Recovery, err error) {
 				return Recovery{}, err
 			}
 			r.Rings = append(r.Rings, key)
+		case "backups":
+			if r.Backups, err = newKey(value); err != nil {
+				return Recovery{}, err
+			}
 		}
 	}
-	if !ended || seen["system"] != 1 || seen["root"] != 1 || seen["ring"] > MaxRecoveryRings {
-		return Recovery{}, fmt.Errorf("%w. There must be one “system” line and one “root” line, followed by “%s”", ErrDamaged, recoveryEnd)
+	hasMainKey := seen["root"]+seen["backups"] == 1
+	if !ended || seen["system"] != 1 || !hasMainKey || seen["ring"] > MaxRecoveryRings {
+		return Recovery{}, fmt.Errorf("%w. There must be one “system” line and one “root” or “backups” line, followed by “%s”", ErrDamaged, recoveryEnd)
 	}
 	return r, nil
 }
 
+// lookalikes reads the digits that no key has as the letters that they are taken for on paper.
+var lookalikes = strings.NewReplacer("0", "O", "1", "I", "8", "B")
+
 func parseKeyLine(label string, groups []string) (value [32]byte, ok bool) {
-	if label != "system" && label != "root" && label != "ring" {
+	if !slices.Contains([]string{"system", "root", "ring", "backups"}, label) {
 		return value, false
 	}
-	letters := strings.ToUpper(strings.Join(groups, ""))
+	letters := lookalikes.Replace(strings.ToUpper(strings.Join(groups, "")))
 	if len(letters) != base32.StdEncoding.EncodedLen(len(value)+checkSize) {
 		return value, false
 	}

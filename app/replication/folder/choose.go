@@ -35,7 +35,7 @@ func (f *Folder) Use(ctx context.Context, path string, sure bool) (Report, error
 		return Report{}, err
 	}
 	defer release()
-	report, err := f.visit(ctx, path, true)
+	report, err := f.visit(ctx, path, writeAlways)
 	if err != nil {
 		return Report{}, err
 	}

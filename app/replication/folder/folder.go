@@ -80,12 +80,24 @@ type Report struct {
 }
 
 // Pass reads the folder, and then writes what is due. Problems with the folder are in the report, and are saved for Home.
-func (f *Folder) Pass(ctx context.Context) (Report, error) { return f.run(ctx, false) }
+func (f *Folder) Pass(ctx context.Context) (Report, error) { return f.run(ctx, writeIfDue) }
 
 // Flush is a pass that always writes, for when Settle opens or closes. So it does not show whether a concern was waiting.
-func (f *Folder) Flush(ctx context.Context) (Report, error) { return f.run(ctx, true) }
+func (f *Folder) Flush(ctx context.Context) (Report, error) { return f.run(ctx, writeAlways) }
 
-func (f *Folder) run(ctx context.Context, flush bool) (Report, error) {
+// Read is a pass that writes nothing.
+func (f *Folder) Read(ctx context.Context) (Report, error) { return f.run(ctx, writeNever) }
+
+// writing says when a pass writes.
+type writing uint8
+
+const (
+	writeIfDue writing = iota
+	writeAlways
+	writeNever
+)
+
+func (f *Folder) run(ctx context.Context, when writing) (Report, error) {
 	if path, err := f.Path(ctx); err != nil || path == "" {
 		return Report{}, err
 	}
@@ -98,8 +110,8 @@ func (f *Folder) run(ctx context.Context, flush bool) (Report, error) {
 	if err != nil || path == "" {
 		return Report{}, err
 	}
-	report, _ := f.visit(ctx, path, flush)
-	if err := ctx.Err(); err != nil {
+	report, _ := f.visit(ctx, path, when)
+	if err := ctx.Err(); err != nil || when == writeNever { // it cannot tell whether a problem with writing has ended
 		return report, err
 	}
 	return report, f.set(ctx, computer.SettingFolderProblem, report.Problem)
@@ -119,12 +131,12 @@ type pass struct {
 }
 
 // visit makes a pass, and returns the error that cut it short as well as reporting it.
-func (f *Folder) visit(ctx context.Context, path string, flush bool) (Report, error) {
+func (f *Folder) visit(ctx context.Context, path string, when writing) (Report, error) {
 	p := &pass{Folder: f, memory: f.saved.load(f.store.Dir(), path), ctx: ctx, at: f.now().Round(0)}
 	err := p.read()
-	if err == nil {
+	if err == nil && when != writeNever {
 		var needed map[slot]bool
-		needed, err = p.write(flush)
+		needed, err = p.write(when == writeAlways)
 		p.tidy(needed) // even after a failure, as it may free the space
 	}
 	saveErr := f.saved.save(f.store.Dir(), p.memory) // even after a failure, so that what was done is remembered

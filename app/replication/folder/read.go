@@ -61,8 +61,9 @@ func (p *pass) read() error {
 	}
 	_, corrected := p.here.wasFast(p.readerFiles(), p.at)
 	err = p.store.Repair(p.ctx, corrected)
-	if err == nil && heard && p.isCaughtUp() {
-		err = p.store.CaughtUp(p.ctx) // a computer that joined again takes back its calendars
+	// After a restore, the files that bring the news are ones that this folder has already noted.
+	if err == nil && (heard || p.here.marks.WasRestored) && p.isCaughtUp() {
+		err = p.store.CaughtUp(p.ctx)
 	}
 	return errors.Join(err, p.refresh())
 }
@@ -220,7 +221,7 @@ func (p *pass) believe(f *file, plain []byte) error {
 	writer := f.Header.From
 	if p.here.isRemoved(writer) {
 		p.noteCall(f)
-		return nil
+		return p.noteUntaken(f)
 	}
 	switch {
 	case f.Label.Part == asEnvelope:
@@ -328,6 +329,17 @@ func (p *pass) noteCall(f *file) {
 	if !f.Mine && f.Header.Made.Sub(p.here.marks.RemovedAt[id].Time()) > lateAfter {
 		_ = p.store.NoteCall(p.ctx, id) // a computer that may not write can still share
 	}
+}
+
+// noteUntaken tells the registrars if a removed computer had shared work that came too late to count.
+func (p *pass) noteUntaken(f *file) error {
+	writer := f.Header.From
+	hasMore := f.Header.Head(writer).Seq > p.here.Head(writer).Seq
+	wasSharedInTime := f.Header.Made.Sub(p.here.marks.RemovedAt[core.DeviceID(writer)].Time()) <= lateAfter
+	if f.Mine || !hasMore || !wasSharedInTime {
+		return nil
+	}
+	return p.store.NoteUntaken(p.ctx, core.DeviceID(writer))
 }
 
 // memberFiles returns the current file of each other member's computer.

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"settle.example/settle/app/ui"
+	"settle.example/settle/marketplace/computer"
 	"settle.example/settle/marketplace/core"
 )
 
@@ -72,4 +73,6 @@ type Restoring struct {
 	File                 string
 	Recovery, Passphrase string
 	AsRegistrar          bool // because no registrar is left
+	// CheckOwner is told whose backup it is before anything changes, and stops the restore by failing.
+	CheckOwner func(computer.BackupOwner) error
 }

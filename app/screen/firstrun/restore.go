@@ -9,13 +9,14 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/marketplace/computer"
 	"settle.example/settle/marketplace/core"
 )
 
 // restore shows the form that brings a backup back.
 func (p *page) restore() {
 	file, recovery, pass := xwidget.NewTextField("No file selected"), xwidget.NewTextField("No file selected"), xwidget.NewPasswordField()
-	fileField := xwidget.NewField("Backup file", "Use your most recent backup", file)
+	fileField := xwidget.NewField("Backup file", "Use the most recent backup from your own computer", file)
 	recoveryField := xwidget.NewField("Recovery file", "You need this on a new computer, or if you have forgotten your passphrase. "+
 		"Your Settle registrar (who manages access) has it. If it was printed, type its last 5 lines into a text file", recovery)
 	registrar := xwidget.NewCheckBox("Make me a registrar, because no other registrar is left", nil)
@@ -37,14 +38,14 @@ func (p *page) restore() {
 			return
 		}
 		given := Restoring{File: file.Text(), Recovery: recovery.Text(), Passphrase: pass.Text(), AsRegistrar: registrar.Checked}
-		restored := func(sentence string) { p.showNotice("Your data has been restored", sentence) }
-		p.runOr(showAgain, "Restoring the backup", restored, func(ctx context.Context, progress func(int, int)) (string, error) {
-			return p.backend.Restore(ctx, given, progress)
-		})
+		if given.Recovery != "" { // it opens colleagues' backups too
+			given.CheckOwner = askAboutOwner
+		}
+		p.runRestore(given, showAgain, func() { p.put(look.ReadableWidth, form) })
 	}
 	form = xwidget.NewForm(submit, xwidget.VBox(look.Space24,
 		xwidget.NewTitle("Restore a backup"),
-		xwidget.NewText(xwidget.Muted, "When you restore a backup, this computer will rejoin your system under your name. "+
+		xwidget.NewText(xwidget.Muted, "When you restore a backup, this computer will rejoin your system under the name of the backup’s owner. "+
 			"Settle will keep a copy of any data that is already in its data folder."),
 		summary,
 		xwidget.NewCard(xwidget.VBox(look.Space24,
@@ -56,6 +57,38 @@ func (p *page) restore() {
 		xwidget.ButtonRow(xwidget.NewButton(xwidget.Primary, "Restore", submit), xwidget.NewButton(xwidget.Secondary, "Back", func() { back() }))))
 	p.put(look.ReadableWidth, form)
 	p.window.Canvas().Focus(file.FocusTarget())
+}
+
+// ownerQuestion stops a restore, so that the user can be asked whether the backup is theirs.
+type ownerQuestion struct{ computer.BackupOwner }
+
+func (ownerQuestion) Error() string { return "the backup's owner has not been confirmed" }
+
+func askAboutOwner(owner computer.BackupOwner) error {
+	refusal := core.Errorf(core.Refused, "%s", owner.Sentence())
+	refusal.Err = ownerQuestion{owner}
+	return refusal
+}
+
+func (p *page) runRestore(given Restoring, failed func(error), showForm func()) {
+	askOrFail := func(err error) {
+		question, isQuestion := errors.AsType[ownerQuestion](err)
+		if !isQuestion {
+			failed(err)
+			return
+		}
+		given.CheckOwner = nil
+		p.put(look.ReadableWidth,
+			xwidget.NewTitle("Is this your backup?"),
+			xwidget.NewInsetText(question.Sentence()),
+			xwidget.ButtonRow(
+				xwidget.NewButton(xwidget.Primary, "Yes, restore it", func() { p.runRestore(given, failed, showForm) }),
+				xwidget.NewButton(xwidget.Secondary, "Choose another backup", showForm)))
+	}
+	restored := func(sentence string) { p.showNotice("Your data has been restored", sentence) }
+	p.runOr(askOrFail, "Restoring the backup", restored, func(ctx context.Context, progress func(int, int)) (string, error) {
+		return p.backend.Restore(ctx, given, progress)
+	})
 }
 
 func (p *page) pick(into *xwidget.TextField) {

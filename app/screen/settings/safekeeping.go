@@ -17,6 +17,8 @@ type RecoveryFile interface {
 	Recovery() computer.RecoveryFile
 	// MoveRecovery returns the file's new path.
 	MoveRecovery(ctx context.Context, folder string) (string, error)
+	// RenewRecovery replaces a lost file, and says what to do next.
+	RenewRecovery(ctx context.Context, folder string) (string, error)
 	// PrintRecovery opens the usual file in another program. EndPrinting locks it again, if it was locked.
 	PrintRecovery(ctx context.Context) error
 	EndPrinting()
@@ -45,6 +47,7 @@ type safekeeping struct {
 	status                    *xwidget.Text
 	problem                   *xwidget.ErrorSummary
 	move, print, printed, end *xwidget.Button
+	renew                     *xwidget.Button
 	lock, card, body          *fyne.Container
 }
 
@@ -76,6 +79,7 @@ func (s *safekeeping) recoveryCard() fyne.CanvasObject {
 		s.change(s.machine.PrintRecovery, func() { s.printing = true })
 	})
 	s.printed = xwidget.NewButton(xwidget.Secondary, "I have printed it", s.confirmPrinted)
+	s.renew = xwidget.NewButton(xwidget.Secondary, "Make a new recovery file", s.askToRenew)
 	s.lock = xwidget.VBox(look.Space8,
 		xwidget.NewText(xwidget.Body, "If you cannot do this now, keep the file locked on this computer. A copy of your data folder "+
 			"cannot then be used to read personal details. But if you lose your passphrase or saved password, you lose the file too."),
@@ -88,7 +92,7 @@ func (s *safekeeping) recoveryCard() fyne.CanvasObject {
 			})
 		})))
 	s.card = xwidget.Stack(xwidget.NewTitledCard("The recovery file",
-		xwidget.VBox(look.Space16, s.problem, s.status, xwidget.Flow(look.Space16, s.move, s.print, s.printed), s.lock)))
+		xwidget.VBox(look.Space16, s.problem, s.status, xwidget.Flow(look.Space16, s.move, s.print, s.printed, s.renew), s.lock)))
 	return s.card
 }
 
@@ -110,10 +114,14 @@ func (s *safekeeping) Closed() {
 
 func (s *safekeeping) show() {
 	waiting := s.recovery.Path != ""
-	s.card.Hidden = !waiting && s.done == ""
+	mayRenew := !waiting && s.done == "" && !s.settingUp && s.desk.Me().Roles.Has(core.RoleRegistrar)
+	s.renew.Hidden = !mayRenew
+	s.card.Hidden = !waiting && s.done == "" && !mayRenew
 	s.move.Hidden, s.print.Hidden, s.printed.Hidden = !waiting, !waiting, !waiting || !s.printing
 	s.lock.Hidden = !s.recovery.Locked && !s.recovery.Exposed
 	switch {
+	case mayRenew:
+		s.status.SetContent("Your scheme’s recovery file is not on this computer. If nobody can find it, make a new one for later backups.")
 	case !waiting:
 		s.status.SetContent(s.done)
 	case s.printing:
@@ -158,6 +166,24 @@ func (s *safekeeping) moveTo(folder string) {
 	}, func() {
 		s.done = "The recovery file has been moved to " + moved + ". Keep it in a safe, away from this computer."
 	})
+}
+
+func (s *safekeeping) askToRenew() {
+	s.desk.Ask(ui.Question{
+		Title: "Make a new recovery file?", Verb: "Choose a USB stick", Keep: "Cancel",
+		Body: "It will open your backups from now on, but not earlier ones. Every coordinator will be told, and each colleague will " +
+			"be asked whether to use it for their backups.",
+	}, func() {
+		ui.ChooseFolder(s.desk.Window(), s.desk.Work(), "Choose the USB stick, or a folder on it", s.renewIn)
+	})
+}
+
+func (s *safekeeping) renewIn(folder string) {
+	var next string
+	s.change(func(ctx context.Context) (err error) {
+		next, err = s.machine.RenewRecovery(ctx, folder)
+		return err
+	}, func() { s.done = next })
 }
 
 func (s *safekeeping) confirmPrinted() {

@@ -148,6 +148,8 @@ func (m Machine) words(now time.Time) (state, note string, tone look.Tone) {
 		return "Removed", "no longer a member", look.Danger
 	case m.CutOff:
 		return "Needs upgrading", "gets no changes", look.Warning
+	case m.ByFile && m.HasAll && m.OwnRecordsOnly:
+		return "Has their own records", note, look.Success
 	case m.ByFile && m.HasAll:
 		return "Has your changes", note, look.Success
 	case m.ByFile && m.Route == computer.ByHand:

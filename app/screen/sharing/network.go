@@ -69,7 +69,10 @@ type Machine struct {
 	ByFile bool           // changes reach it through a folder or by hand
 	Route  computer.Route // by which it was last heard, if ever
 	HasAll bool           // of the user's changes
-	CutOff bool           // it has an earlier version, so gets no changes
+
+	OwnRecordsOnly bool // so it is no copy of the user's work
+
+	CutOff bool // it has an earlier version, so gets no changes
 }
 
 // Trouble is what keeps this computer from sharing.

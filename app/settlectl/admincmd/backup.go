@@ -24,17 +24,27 @@ type BackupCmd struct {
 
 	MoveRecovery   string `xor:"recovery" placeholder:"FOLDER" help:"Move the recovery file to this folder, away from this computer and its backups."`
 	RecoveryIsSafe bool   `xor:"automatic,recovery" help:"As a registrar, record that you have seen the recovery file in a safe place. You only need this if Home asks."`
+
+	NewRecovery     string `xor:"automatic,recovery" placeholder:"FOLDER" help:"As a registrar, save a new recovery file in this folder, because the first one is lost. It only opens later backups."`
+	UseRecovery     string `xor:"automatic,recovery" placeholder:"NUMBER" help:"Let the new recovery file with this number open this computer's later backups."`
+	DeclineRecovery string `xor:"automatic,recovery" placeholder:"NUMBER" help:"Do not let the new recovery file with this number open them."`
 }
 
 // Run copies it.
 func (c *BackupCmd) Run(e *cli.Env) error {
-	if automatic := c.Folder != "" || c.MoveRecovery != "" || c.Stop || c.RecoveryIsSafe; automatic == (c.File != "") {
+	answersRenewal := c.UseRecovery != "" || c.DeclineRecovery != ""
+	isAboutRecovery := c.MoveRecovery != "" || c.RecoveryIsSafe || c.NewRecovery != "" || answersRenewal
+	if hasOption := c.Folder != "" || c.Stop || isAboutRecovery; hasOption == (c.File != "") {
 		return cli.UsageError{Err: errors.New("enter either a file for the backup, --folder FOLDER, --move-recovery FOLDER or --stop")}
 	}
 	return e.WithStore(func(s *sqlite.Store, me command.Me) error {
 		switch {
 		case c.RecoveryIsSafe:
 			return recordRecoveryIsSafe(e, s, me)
+		case c.NewRecovery != "":
+			return renewRecovery(e, s, c.NewRecovery)
+		case answersRenewal:
+			return answerRenewal(e, s, computer.AnswerRenewal{Number: c.UseRecovery + c.DeclineRecovery, Agree: c.UseRecovery != ""})
 		case c.Stop:
 			return stopBackups(e, s)
 		case c.File == "":
@@ -67,7 +77,7 @@ func (c *BackupCmd) Run(e *cli.Env) error {
 			Damaged bool   `json:"damaged,omitempty"`
 		}{c.File, info.Size(), damaged}, func(p *cli.Paper) {
 			p.Printf("The backup has been saved as %s. It is encrypted, so restoring it on another "+
-				"computer needs the recovery file from when the system was set up. Store the 2 files separately.\n", c.File)
+				"computer needs your scheme’s recovery file. Store the 2 files separately.\n", c.File)
 			if isPartial {
 				p.Printf("The backup only contains your own records, so it cannot restore the whole system.\n")
 			}
@@ -157,6 +167,28 @@ func recordRecoveryIsSafe(e *cli.Env, s *sqlite.Store, me command.Me) error {
 		return err
 	}
 	return e.Answer(struct{}{}, func(p *cli.Paper) { p.Printf("You have recorded that the recovery file is in a safe place.\n") })
+}
+
+func renewRecovery(e *cli.Env, s *sqlite.Store, folder string) error {
+	path, next, err := backup.RenewRecovery(e.Ctx, s, folder)
+	if err != nil {
+		return err
+	}
+	warnOfSyncedRecovery(e, path)
+	return e.Answer(struct {
+		File string `json:"recovery_file"`
+	}{path}, func(p *cli.Paper) { p.Printf("%s\n", cli.OneLine(next)) })
+}
+
+func answerRenewal(e *cli.Env, s *sqlite.Store, answer computer.AnswerRenewal) error {
+	if _, err := e.Do(s, answer); err != nil {
+		return err
+	}
+	said := "The new recovery file will not open this computer’s later backups."
+	if answer.Agree {
+		said = "The new recovery file will open this computer’s backups from now on."
+	}
+	return e.Answer(struct{}{}, func(p *cli.Paper) { p.Printf("%s\n", said) })
 }
 
 func warnOfSyncedRecovery(e *cli.Env, file string) {

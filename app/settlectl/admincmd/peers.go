@@ -1,7 +1,6 @@
 package admincmd
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"time"
@@ -127,7 +126,15 @@ func unlinkedPeer(c computer.Computer, owner query.MemberRow) (peerOut, []string
 		Device: c.Device.String(), Name: owner.Name, Org: owner.Person.Org, AlwaysOn: c.AlwaysOn,
 		Seen: cli.InstantText(c.Heard), Route: c.Route, HasAll: &c.HasAll, CutOff: c.IsCutOff(),
 	}
-	state := cmp.Or(cli.If(o.CutOff, "needs upgrading"), cli.If(c.HasAll, "has your changes"), "may not have your changes")
+	state := "may not have your changes"
+	switch {
+	case o.CutOff:
+		state = "needs upgrading"
+	case c.HasAll && c.IsPartial:
+		state = "up to date (own records only)"
+	case c.HasAll:
+		state = "has your changes"
+	}
 	seen := cli.If(!c.Heard.IsZero(), c.Heard.String())
 	return o, []string{o.Device[:cli.ShortDigits], o.Name, o.Org, c.Route.Label(), cli.YesOrBlank(o.AlwaysOn), state, seen}
 }

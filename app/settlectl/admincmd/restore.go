@@ -2,9 +2,12 @@ package admincmd
 
 import (
 	"errors"
+	"strings"
 
 	"settle.example/settle/app/settlectl/cli"
 	"settle.example/settle/app/setup"
+	"settle.example/settle/marketplace/computer"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -12,6 +15,7 @@ import (
 type RestoreCmd struct {
 	File           string `arg:"" type:"path" help:"The backup file."`
 	Recovery       string `placeholder:"FILE" type:"path" help:"The recovery file. You need it unless the backup was made in this data folder, and its security key still opens. It does not change your roles."`
+	Owner          string `placeholder:"NAME" help:"Only restore the backup if it is from this person's computer."`
 	PassphraseFile string `placeholder:"FILE" type:"path" help:"A file that has the recovery file's passphrase on its first line."`
 }
 
@@ -25,11 +29,20 @@ func (c *RestoreCmd) Run(e *cli.Env) error {
 	if err != nil {
 		return err
 	}
+	checkOwner := func(owner computer.BackupOwner) error {
+		if c.Owner != "" && !strings.EqualFold(strings.TrimSpace(c.Owner), owner.Name) {
+			return core.Errorf(core.Refused, "%s Nothing has been restored.", cli.OneLine(owner.Sentence()))
+		}
+		e.WarnOnce(owner.Sentence())
+		return nil
+	}
 	var s *sqlite.Store
 	var done sqlite.Restored
 	if err := e.Unlocking(func(o sqlite.Options) error {
 		return given.Try(func(passphrase string) (err error) {
-			s, done, err = sqlite.Restore(e.Ctx, c.File, dir, sqlite.Restoring{Recovery: c.Recovery, Passphrase: passphrase, Options: cli.NowAsUsage(o)})
+			s, done, err = sqlite.Restore(e.Ctx, c.File, dir, sqlite.Restoring{
+				Recovery: c.Recovery, Passphrase: passphrase, Options: cli.NowAsUsage(o), CheckOwner: checkOwner,
+			})
 			return err
 		})
 	}); err != nil {

@@ -66,8 +66,8 @@ func (c *RevokeCmd) Run(e *cli.Env) error {
 			case c.Since != "":
 				p.Printf("Settle will keep the changes that the computer had shared by %s. All its other changes will be ignored.\n", revoke.Since)
 			case c.LastGood == nil:
-				p.Printf("Settle will keep the changes that the computer has already shared, even if you have not received them " +
-					"yet. Any new changes from that computer will be ignored.\n")
+				p.Printf("Settle will keep the changes that have reached this computer or a colleague’s. " +
+					"Any other changes from that computer will be ignored.\n")
 			default:
 				p.Printf("Settle will keep that computer's changes up to and including change number %d. "+
 					"Its later changes will be ignored.\n", out.LastGood)

@@ -12,6 +12,7 @@ import (
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/bookings/probable"
 	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/computer"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/diary"
 	"settle.example/settle/marketplace/guests"
@@ -300,6 +301,11 @@ func CommandLine(c command.Command) string {
 		return ShellLine("member roles", ShortID(c.Person), "--org", c.Org, "--roles", cmp.Or(c.Roles.String(), `""`))
 	case accesslog.Export: // only the task about the recovery file offers one
 		return ShellLine("backup --recovery-is-safe")
+	case computer.AnswerRenewal:
+		if c.Agree {
+			return ShellLine("backup --use-recovery", c.Number)
+		}
+		return ShellLine("backup --decline-recovery", c.Number)
 	case members.WithdrawInvitation:
 		return ShellLine("member withdraw", ShortID(core.SubjectOf(c.Invitation)))
 	case members.RevokeDevice:

@@ -106,6 +106,8 @@ func (p *planner) addAccess() {
 	p.step(p.person.Roles != 0, "Settle will remove all their roles.")
 	p.step(len(p.invitations) > 0, "Settle will withdraw %s.", plural.Of(len(p.invitations), "unused invitation"))
 	p.step(!p.recorded, "The access log will show that they have left.")
+	p.warn(p.person.Roles.Has(core.RoleRegistrar), "If they have the recovery file, or know where it is kept, get it from them now. "+
+		"No backup opens on a new computer without it.")
 }
 
 func countIf[T any](all []T, wanted func(T) bool) (n int) {

@@ -79,7 +79,7 @@ func (f *firstRun) KeptAside() string {
 func (a *App) wait(start opened) {
 	j := start.joining
 	a.waiting = firstrun.NewWaiting(a.window, a.work, firstrun.Invitation{
-		System: j.System, Person: j.Person, Until: j.Until, Rehearsal: j.Rehearsal, Addresses: j.Addresses,
+		System: j.System, Person: j.Person, Sender: j.Sender, Until: j.Until, Rehearsal: j.Rehearsal, Addresses: j.Addresses,
 		NoDiscovery: !currentConnection(start.settings).Discover,
 	}, &firstRun{a: a})
 	var entered atomic.Bool

@@ -71,8 +71,8 @@ func (to *audience) addHolder(ctx context.Context, store *sqlite.Store, i *Invit
 	return err
 }
 
-// readersOf returns all known members and, while this device is joining, its inviter. A partial computer's file is only
-// for full ones, and for itself so that it can recognise the file.
+// readersOf returns all known members and, while this device is joining, those in its invitation. A partial computer's
+// file is only for full ones, and for itself so that it can recognise the file.
 func readersOf(ctx context.Context, store *sqlite.Store) (sqlite.Recipients, error) {
 	to, err := store.Recipients(ctx)
 	if err != nil {
@@ -82,8 +82,8 @@ func readersOf(ctx context.Context, store *sqlite.Store) (sqlite.Recipients, err
 		to.Full, to.Partial = append(to.Full, own), nil
 	}
 	j, waits, err := WaitsToJoin(ctx, store)
-	if waits && j.Inviter != (identity.Recipient{}) {
-		to.Full = append(to.Full, j.Inviter)
+	if waits {
+		to.Full = append(to.Full, j.Readers...)
 	}
 	return to, err
 }

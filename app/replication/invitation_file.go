@@ -8,6 +8,8 @@ import (
 	"fmt"
 	"io"
 	"path/filepath"
+	"regexp"
+	"slices"
 	"strings"
 	"unicode"
 
@@ -16,6 +18,7 @@ import (
 	"settle.example/settle/marketplace/computer"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/sync/identity"
+	"settle.example/settle/sync/oplog"
 )
 
 // InvitationFile says what goes into a file with an invitation.
@@ -39,7 +42,17 @@ func (f InvitationFile) Save(ctx context.Context, store *sqlite.Store, path stri
 		return err
 	}
 	if at != "" && f.Note == "" { // an always-on computer is reached over the network
-		text = bytes.Replace(text, []byte("\n\n* "), []byte("\n\n"+folderLabel+": "+folderName(at)+"\n\n* "), 1)
+		lines, err := folderLines(ctx, store, at, i.Recipient)
+		if err != nil {
+			return err
+		}
+		text = bytes.Replace(text, []byte("\n\n* "), []byte("\n\n"+lines+"\n* "), 1)
+
+		isNewcomer, err := store.IsForNewcomer(ctx, oplog.Place{Device: i.Inviter, Seq: i.Seq})
+		if err != nil {
+			return err
+		}
+		f.Records = f.Records || isNewcomer // so that they can offer a room or help in their first sitting
 	}
 	text = append([]byte(f.Note), text...)
 	return savefile.Write(ctx, path, "The invitation", func(w io.Writer) error {
@@ -59,8 +72,35 @@ func (f InvitationFile) Save(ctx context.Context, store *sqlite.Store, path stri
 	})
 }
 
-// folderLabel starts the line of an invitation that names the shared folder.
-const folderLabel = "Shared folder"
+// These start the lines of an invitation that are about the shared folder.
+const (
+	folderLabel    = "Shared folder"
+	colleagueLabel = "Computer" // the public key of a full one, which can then open the joiner's first file
+
+	maxColleagues = 50 // as many as a folder suits
+)
+
+var colleagueLine = regexp.MustCompile(`(?m)^` + colleagueLabel + `: ([0-9a-f]{64})\r?$`)
+
+func folderLines(ctx context.Context, store *sqlite.Store, path string, inviter identity.Recipient) (string, error) {
+	readers, err := store.Recipients(ctx)
+	others := slices.DeleteFunc(readers.Full, func(r identity.Recipient) bool { return r == inviter })
+
+	var lines strings.Builder
+	fmt.Fprintf(&lines, "%s: %s\n", folderLabel, folderName(path))
+	for _, key := range others[:min(len(others), maxColleagues)] {
+		fmt.Fprintf(&lines, "%s: %x\n", colleagueLabel, key[:])
+	}
+	return lines.String(), err
+}
+
+// colleagues returns those keys, in hex.
+func (i Invitation) colleagues() (keys []string) {
+	for _, line := range colleagueLine.FindAllStringSubmatch(i.Text, maxColleagues) {
+		keys = append(keys, line[1])
+	}
+	return keys
+}
 
 // folderName leaves out the rest of the path, which differs on each computer.
 func folderName(path string) string {

@@ -18,12 +18,13 @@ import (
 type Joining struct {
 	System    string    `json:"system,omitzero"` // its name, where the invitation had it
 	Person    string    `json:"person,omitzero"`
+	Sender    string    `json:"sender,omitzero"`
 	Until     time.Time `json:"until,omitzero"`
 	Rehearsal bool      `json:"rehearsal,omitzero"`
 	Addresses []string  `json:"addresses,omitzero"` // where it can be reached
 
-	// Inviter is whom a first bundle is encrypted to; zero where the invitation was a code.
-	Inviter identity.Recipient `json:"-"`
+	// Readers are whom a first bundle is encrypted to. There are none where the invitation was a code.
+	Readers []identity.Recipient `json:"-"`
 	// opening opens what was encrypted to whoever holds the invitation; zero once it cannot be read back.
 	opening identity.Key
 }
@@ -34,9 +35,10 @@ const joiningSetting = "replication.joining"
 // storedJoining is a Joining on disk. The key for a first bundle is sealed to the device's key.
 type storedJoining struct {
 	Joining
-	Inviter string `json:"inviter,omitzero"`
-	Public  string `json:"public,omitzero"`
-	Opening string `json:"opening,omitzero"`
+	Inviter    string   `json:"inviter,omitzero"`
+	Colleagues []string `json:"colleagues,omitzero"`
+	Public     string   `json:"public,omitzero"`
+	Opening    string   `json:"opening,omitzero"`
 }
 
 // Join makes a store for the system that the invitation is for, and notes where it can be reached. Start, or Session,
@@ -165,9 +167,9 @@ func saveJoining(ctx context.Context, store *sqlite.Store, i Invitation) error {
 	if err != nil {
 		return err
 	}
-	k := storedJoining{Joining: Joining{System: i.Name, Person: i.Person, Until: i.Until, Rehearsal: i.Rehearsal}}
+	k := storedJoining{Joining: Joining{System: i.Name, Person: i.Person, Sender: i.Sender, Until: i.Until, Rehearsal: i.Rehearsal}}
 	if i.Recipient != (identity.Recipient{}) {
-		k.Inviter = hex.EncodeToString(i.Recipient[:])
+		k.Inviter, k.Colleagues = hex.EncodeToString(i.Recipient[:]), i.colleagues()
 	}
 	opening, err := i.OneUse.Opening()
 	if err != nil {
@@ -222,7 +224,12 @@ func joining(ctx context.Context, store *sqlite.Store) (Joining, error) {
 		return Joining{}, err
 	}
 	j := k.Joining
-	decode(k.Inviter, &j.Inviter)
+	for _, key := range append(k.Colleagues, k.Inviter) {
+		var reader identity.Recipient
+		if decode(key, &reader); reader != (identity.Recipient{}) {
+			j.Readers = append(j.Readers, reader)
+		}
+	}
 	_, self, err := store.Identity(ctx)
 	if err != nil || self == nil {
 		return j, err

@@ -88,8 +88,8 @@ func (c DeclineBooking) Decide(v command.View) ([]core.Draft, error) {
 	}
 	declined := core.Draft{Subject: r.ID, Fact: &core.BookingDeclined{Booking: b.ID, Reason: c.Reason}}
 	drafts := slices.Concat([]core.Draft{declined}, answerWith(r, b, false, now), keepPastNights(b, r.ID, now.Date()))
-	if c.Reason == core.ReasonDatesNoLongerFree && r.MayChange(v.System(), v.Actor(), now.Date()) {
-		drafts = append(drafts, rooms.CalendarDrafts(v, r, r.NightsToBlock(b, now), false)...)
+	if c.Reason == core.ReasonDatesNoLongerFree {
+		drafts = append(drafts, rooms.WithholdDrafts(v, r, r.NightsToBlock(b, now), false)...)
 	}
 	return drafts, nil
 }

@@ -8,8 +8,7 @@ import (
 
 // KeeperDuties returns the entries that are due if the device keeps the room's calendar. In order, they start its
 // epoch, release the nights of ended bookings, answer claims, answer block requests, undone departures, consents
-// and agreed changes, and hand the calendar to a host who claimed the room. While the room has unreadable entries, it
-// takes no nights.
+// and agreed changes. While the room has unreadable entries, it takes no nights.
 func KeeperDuties(r *core.Room, device core.DeviceID, now core.Instant) []core.Draft {
 	if device != r.Keeper {
 		return nil
@@ -53,16 +52,7 @@ func KeeperDuties(r *core.Room, device core.DeviceID, now core.Instant) []core.D
 			return []core.Draft{{Subject: r.ID, Fact: answer}}
 		}
 	}
-	return handDue(r)
-}
-
-// handDue hands the calendar of a room that was imported for its host to the device on which they claimed it. Leads may
-// have covered for each other until then.
-func handDue(r *core.Room) []core.Draft {
-	if !r.StaysWithLeads() || r.ClaimedOn.IsZero() || r.ClaimedOn == r.Keeper {
-		return nil
-	}
-	return []core.Draft{{Subject: r.ID, Fact: &core.KeeperHanded{To: r.ClaimedOn, Ends: r.Kept.Opened}}}
+	return nil
 }
 
 // blockDue blocks the nights that a host's side cancelled because they are not available. It goes with their release, so

@@ -91,7 +91,8 @@ func (p *Placement) Check(asked rooms.Findings) rooms.Findings {
 	}
 	if asked.Has(rooms.CalendarFindings) {
 		found |= rooms.Taken.If(!p.Room.FreeBut(p.Nights, p.booking)) | rooms.NoGap.If(p.tooClose() != nil) |
-			rooms.Reopening.If(p.reopening() != core.Range{}) | rooms.SameBed.If(core.OverlapsAny(p.TwinNights, p.Nights))
+			rooms.Reopening.If(p.reopening() != core.Range{} || p.promisedToOthers() != core.Range{}) |
+			rooms.SameBed.If(core.OverlapsAny(p.TwinNights, p.Nights))
 	}
 	if asked.Has(rooms.TurnedDown | rooms.RefusalFindings | rooms.RequestFindings) {
 		found |= p.checkHistory(asked)
@@ -172,6 +173,24 @@ func (p *Placement) reopening() core.Range {
 		nights, until := b.Reopening()
 		if p.Now <= until && p.Room.WithGap(nights).Overlaps(p.Nights) && !slices.Equal(b.Guests(), p.Party.Arrivals) {
 			return nights
+		}
+	}
+	return core.Range{}
+}
+
+// promisedToOthers returns nights that the host has agreed to for other guests, but that the keeper has yet to hold. It
+// stops a second yes for them. A lead may still send a request, in case the first falls through.
+func (p *Placement) promisedToOthers() core.Range {
+	own, isAnswering := p.Room.BookingByID(p.booking)
+	if !isAnswering {
+		return core.Range{}
+	}
+	newNights := p.Nights.Without(own.Held)
+	for _, b := range p.Room.Bookings {
+		pending := b.PendingDates()
+		isWaiting := !pending.Since.IsZero() && !pending.Refused && b.StateAt(p.Now).Open()
+		if isWaiting && !p.Party.includesAny(b.Facts.People) && core.OverlapsAny(newNights, p.Room.WithGap(pending.Dates)) {
+			return pending.Dates
 		}
 	}
 	return core.Range{}

@@ -130,7 +130,7 @@ func (p *Placement) objection(v command.View, b *core.Booking, code rooms.Findin
 		o.Words = "The home now takes no more than " + plural.Of(p.LodgerLimit, "lodger") + " at a time, and more are booked."
 		o.Key = fmt.Sprint("lodgers ", p.LodgerLimit)
 	case code == rooms.NotLive:
-		o.Words, o.Key = "The room is no longer listed.", "retired"
+		o.Words, o.Key = "The host has stopped offering this room. Check that they can keep this booking.", "retired"
 	case code == rooms.HostLeft:
 		o.Words = "Its host has left the scheme."
 	case code == rooms.Taken:

@@ -11,12 +11,13 @@ const RemoveFolderAccess = "If this person will no longer use Settle, wait until
 	"Then remove their access to the shared folder. Without the folder, their computer may never lock. " +
 	"If you cannot wait, ask their IT team to delete its Settle data."
 
-// WaitsForInviter is for someone who is joining through a shared folder. Only that computer can open their first file.
-const WaitsForInviter = "You will join once the person who invited you opens Settle on the computer that made your invitation. " +
-	"If they have, and nothing happens within an hour, ask them whether it has expired or been withdrawn."
+// WaitsForInviter is for someone who is joining through a shared folder.
+const WaitsForInviter = "You will join when a recruitment lead or coordinator next opens Settle. If nothing happens within a " +
+	"working day, ask the person who invited you whether your invitation has expired or been withdrawn."
 
 // InviterMustOpen is for the person who invites them.
-const InviterMustOpen = "After they have chosen the folder, open Settle on this computer. They cannot join until you do."
+const InviterMustOpen = "Keep Settle open for a minute, so that your colleagues’ computers get the invitation. " +
+	"A new host or volunteer can then start at once. Anyone else joins when a lead or coordinator next opens Settle."
 
 // Local settings of the shared folder. Each is empty if it does not apply.
 const (

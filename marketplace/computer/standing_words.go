@@ -1,6 +1,7 @@
 package computer
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -117,14 +118,17 @@ func (s Standing) Reached() string {
 		return ""
 	}
 	said := fmt.Sprintf("Your changes have reached %d of %s.", reached, plural.Of(all, "computer"))
+	if s.IsPartial { // Home says if a lead lacks anything that matters
+		said = ""
+	}
 	if heard.IsZero() {
-		return said
+		return cmp.Or(said, "No news from a colleague yet.")
 	}
 	layout := "at 15:04."
 	if heard.Date() != s.Now.Date() {
 		layout = "on 2 January."
 	}
-	return said + " Last heard from a colleague " + heard.Time().In(core.London).Format(layout)
+	return strings.TrimSpace(said + " Last heard from a colleague " + heard.Time().In(core.London).Format(layout))
 }
 
 // UntilFileReturns explains why saving a transfer file does not lower the count of unshared changes.

@@ -26,7 +26,8 @@ func (d *desk) hostOf(id core.ID) *subject {
 	if host := room.HostPerson(); d.sys.Persons[host] != nil {
 		return d.subject(host)
 	}
-	return &subject{records: []core.ID{id}, org: room.Facts.HostOrg, isRoom: true, erased: room.State == core.RoomRetired}
+	isOutOfUse := room.State == core.RoomRetired && len(room.BookedFrom(core.InstantOf(d.view.Now()))) == 0
+	return &subject{records: []core.ID{id}, org: room.Facts.HostOrg, isRoom: true, erased: isOutOfUse}
 }
 
 // threadsAbout includes the notes from before a host was a member.

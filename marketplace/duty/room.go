@@ -33,6 +33,9 @@ func OfRoom(v command.View, r *core.Room) ([]core.Draft, error) {
 		due, err := bookings.SparingTwins(v, r, due)
 		return rooms.WithReconfirmation(v, r, due), err
 	}
+	if due, err := handToHostDue(v, r); err != nil || len(due) > 0 {
+		return due, err
+	}
 	if due, err := bookings.FallbackDue(v, r); err != nil || len(due) > 0 {
 		return due, err
 	}
@@ -66,7 +69,7 @@ func OfRoom(v command.View, r *core.Room) ([]core.Draft, error) {
 	if due, err := wayInDue(v, r); err != nil || len(due) > 0 {
 		return due, err
 	}
-	return handToNodeDue(v, r), nil
+	return handOnDue(v, r)
 }
 
 // owesWayIn reports whether the actor must still send the access details. That is the host's duty or, for a room
@@ -129,14 +132,6 @@ func instantDue(v command.View, r *core.Room) ([]core.Draft, error) {
 		})
 	}
 	return due, nil
-}
-
-func handToNodeDue(v command.View, r *core.Room) []core.Draft {
-	to, due := members.NodeToHandTo(v, &r.Kept, r.Facts.HostOrg, false)
-	if !due || r.State == core.RoomRetired || r.NeedsNewer {
-		return nil
-	}
-	return []core.Draft{{Subject: r.ID, Fact: r.Kept.Transfer(to)}}
 }
 
 // wayInDue drafts the address and access details for the guest's side if the acceptance lacked them. It does so again

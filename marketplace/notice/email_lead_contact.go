@@ -8,6 +8,7 @@ import (
 	"settle.example/settle/internal/written"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/notice/coming"
 )
 
 // leadAt is a lead, and the trust of the guest who they are responsible for.
@@ -16,13 +17,13 @@ type leadAt struct {
 	org    string
 }
 
-// leadContacts says who to contact about the confirmed or cancelled arrangements in an email, without repeating itself. A lead's
+// leadContacts says who to contact about the arrangements in an email, without repeating itself. A lead's
 // own number is encrypted, so only an [Introduction] gives it.
 func (r *Recipient) leadContacts(v command.View) (all []string, _ error) {
 	var leads []leadAt
 	workPhones := map[core.ID]string{}
 	for _, n := range r.Notices {
-		if (n.Stage == Confirmed || n.Stage == Cancelled) && n.Key.Kind != kindLead { // that notice names the contact itself
+		if n.Key.Kind != kindLead { // that notice names the contact itself
 			leads, workPhones[n.Lead] = append(leads, leadAt{n.Lead, n.GuestOrg}), cmp.Or(workPhones[n.Lead], n.LeadPhone)
 		}
 	}
@@ -54,7 +55,7 @@ func (l leadAt) howToReach(v command.View, workPhone string) (string, error) {
 	}
 	urgent, err := OutOfHoursText(v, l.org)
 	if urgent != "" {
-		text += " Urgent or out of hours: " + CleanText(urgent)
+		text += " " + coming.OutOfHoursLabel + CleanText(urgent)
 	}
 	return strings.TrimSpace(text), cmp.Or(err, names.err)
 }

@@ -15,12 +15,7 @@ type BlockDates struct {
 
 // Decide implements [command.Command].
 func (c BlockDates) Decide(v command.View) ([]core.Draft, error) {
-	r, err := RoomToChange(v, c.Room)
-	if core.CodeOf(err) == core.NotAllowed && answersForHostOf(v, c.Room) {
-		return nil, core.Errorf(core.NotAllowed, "Only the host can block these dates. Ask them to do this on their computer. "+
-			"Until then, add a note on the host’s page, which your trust’s leads will see before they request the room. "+
-			"A coordinator can also suspend the listing.")
-	}
+	r, err := RoomToWithhold(v, c.Room)
 	if err != nil {
 		return nil, err
 	}
@@ -33,13 +28,7 @@ func (c BlockDates) Decide(v command.View) ([]core.Draft, error) {
 			return nil, core.Errorf(core.NotFree, "A guest has a booking from %s. Choose other dates, or end that booking first.", b.Held).On("dates")
 		}
 	}
-	return CalendarDrafts(v, r, ranges, false), nil
-}
-
-// answersForHostOf reports whether the actor takes calls from a room's host, who has a computer of their own.
-func answersForHostOf(v command.View, room core.ID) bool {
-	r, err := v.Room(room)
-	return err == nil && v.System().Reachable(r.Facts.Host) && r.MayAnswer(v.System(), v.Actor(), core.DateOf(v.Now()))
+	return WithholdDrafts(v, r, ranges, false), nil
 }
 
 // OpenDates opens blocked nights. It frees the nights of a lost request, but never those of a booking.
@@ -78,16 +67,16 @@ type undoDates struct {
 
 // Decide implements [command.Command].
 func (c undoDates) Decide(v command.View) ([]core.Draft, error) {
-	r, err := RoomToChange(v, c.room)
+	r, err := RoomToWithhold(v, c.room)
 	if err != nil {
 		return nil, err
 	}
 	if last := r.LastAct; last.Ref == c.act || last.Asked == c.act {
-		return CalendarDrafts(v, r, last.Ranges, !last.Open), nil
+		return WithholdDrafts(v, r, last.Ranges, !last.Open), nil
 	}
 	for _, a := range r.Asks {
 		if a.Ref == c.act {
-			return CalendarDrafts(v, r, a.Ranges, !a.Open), nil
+			return WithholdDrafts(v, r, a.Ranges, !a.Open), nil
 		}
 	}
 	return nil, core.Errorf(core.Changed, "You cannot undo this because the calendar has changed since then. "+

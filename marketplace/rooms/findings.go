@@ -24,7 +24,7 @@ const (
 	Taken                               // blocked, or held for another booking
 	SameBed                             // likewise, in another listing of the bed
 	NoGap                               // too close to another guest's stay
-	Reopening                           // a booking that was ended by mistake is waiting for the nights
+	Reopening                           // another booking is waiting for the keeper to hold the nights
 	HomeTooSmall                        // the party alone is over the lodger limit
 	HomeFull                            // with the guests of its other rooms
 	Untold                              // a guest left these nights early, and the host has not been told

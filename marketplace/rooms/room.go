@@ -101,6 +101,7 @@ type RoomDetail struct {
 	Reprice     bool
 	NotCapped   bool // see Cap.Exempts; CapWeek is then the cap for homes
 	Mine        bool // this person may change it
+	MayWithhold bool // or else may block its nights, or pause it, for its host
 	KeptHere    bool // this device keeps its calendar
 	KeptBy      command.KeeperRow
 	Phone       string

@@ -107,6 +107,8 @@ type Approval struct {
 	// The rest is only for the person, their leads and the coordinators.
 	Missing Checks // needed, and not made or expired
 	Made    []MadeCheck
+
+	WhoToPhone string // for their own page, which fills it in
 }
 
 // MadeCheck is one check with its date.

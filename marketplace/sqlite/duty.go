@@ -144,6 +144,11 @@ func (w *logWriter) duties(ctx context.Context) ([]sealedDraft, error) {
 			return nil, err
 		}
 	}
+	if (w.t.membersChanged || w.t.contactChanged) && w.at.IsZero() {
+		if err := w.t.wakeOwnRecords(ctx, w.actor); err != nil {
+			return nil, err
+		}
+	}
 	var due []sealedDraft
 	for _, key := range slices.SortedFunc(maps.Keys(w.t.dutySources), dutyKey.compare) {
 		k := w.t.dutySources[key]

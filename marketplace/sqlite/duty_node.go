@@ -46,6 +46,22 @@ func (t *tx) wakeNodeDuties(ctx context.Context) error {
 	return err
 }
 
+// wakeOwnRecords schedules the calendars and offers that this device keeps for its user, which may now be due to go to a lead.
+func (t *tx) wakeOwnRecords(ctx context.Context, me core.Actor) error {
+	t.contactChanged = false
+	if me.Roles.Has(members.LeadRoles) {
+		return nil
+	}
+	kept, err := (&asking{querier: t}).ids(ctx, `SELECT id FROM room WHERE host = :me AND +keeper = :device
+		UNION ALL SELECT id FROM offer WHERE volunteer = :me AND +keeper = :device`, me.Person, me.Device)
+	for i := 0; i < len(kept) && err == nil; i++ {
+		if t.dutySources[dutyKey{recordTurn, kept[i]}] == nil {
+			err = t.scheduleDuties(ctx, kept[i])
+		}
+	}
+	return err
+}
+
 // addressDuties keeps a node's copies of email addresses up to date.
 type addressDuties struct {
 	ctx      context.Context // of the transaction
@@ -61,6 +77,7 @@ func (t *tx) watchAddresses(ctx context.Context, people ...core.ID) *addressDuti
 		t.dutySources[dutyKey{turn: addressTurn}] = d
 	}
 	d.people = append(d.people, people...)
+	t.contactChanged = t.contactChanged || len(people) > 0
 	return d
 }
 

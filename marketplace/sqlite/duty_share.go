@@ -32,6 +32,9 @@ func (t *tx) watchShares(ctx context.Context) *shareDuties {
 	return d
 }
 
+// longestMatch is for how many days a buddy or mentor keeps the lead's number, because such a match has no last day.
+const longestMatch = "366"
+
 // sharing is one guest of an open booking or pairing.
 type sharing struct {
 	about, reader, arrival, named, asked core.ID
@@ -75,9 +78,10 @@ func (d *shareDuties) Duties(v command.View) (due []core.Draft, _ error) {
 		WHERE b.booking IN (`+bookings+`) AND b.host IS NOT NULL AND p.left_on IS NULL AND b.ends >= ?3
 			AND (b.state IN ({booking: confirmed, arrived}) OR b.state IN ({booking: requested, accepted}) AND b.deadline >= ?4)
 			AND (?5 OR b.guest_org IN `+myTrusts+`)
-		UNION ALL SELECT p.id, o.volunteer, p.arrival, iif(v.org = p.guest_org, v.lead, NULL), p.lead, p.guest_org, ?3, 0
+		UNION ALL SELECT p.id, o.volunteer, p.arrival, iif(v.org = p.guest_org, v.lead, NULL), p.lead, p.guest_org,
+			iif(p.at > 0, ?3, ?3 + `+longestMatch+`), 0
 		FROM pairing p CROSS JOIN offer o ON o.offer = p.offer LEFT JOIN aggregate g ON g.subject = p.arrival LEFT JOIN arrival v ON v.arrival = g.id
-		WHERE `+pairings+` AND p.at > 0 AND max(p.at, ifnull(v.at, 0)) > ?4 - ?6
+		WHERE `+pairings+` AND (p.at = 0 OR max(p.at, ifnull(v.at, 0)) > ?4 - ?6)
 			AND (p.state = {pairing: accepted} OR p.state = {pairing: asked} AND p.deadline >= ?4) AND (?5 OR p.guest_org IN `+myTrusts+`)
 		ORDER BY 1, 3`,
 		[]any{list(touched), list(a.orgCodes(me.Org)), a.today, now, me.Roles.Has(core.RoleCoordinator), day},

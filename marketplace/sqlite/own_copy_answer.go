@@ -75,6 +75,23 @@ func (s *Store) AnswerFor(ctx context.Context, reader oplog.Place, held *excerpt
 	})
 }
 
+// IsForNewcomer reports whether an invitation is for a host or volunteer who has no records yet. Their envelope has no
+// guest or booking, so it can go in the invitation, which may later be withdrawn.
+func (s *Store) IsForNewcomer(ctx context.Context, invitation oplog.Place) (bool, error) {
+	return get(ctx, s.ask, func(a *asking) (bool, error) {
+		person, device, err := a.readerAt(ctx, refOf(invitation))
+		if err != nil || a.sys.Persons[person].EverHeld(core.FullRoles) || len(a.owners().devices[person]) > 0 {
+			return false, err
+		}
+		c, err := a.chooseFor(ctx, person, device)
+		if err != nil {
+			return false, err
+		}
+		ownsRecords := len(c.mine) > 1 // she is one of them herself
+		return !ownsRecords && len(c.supported)+len(c.stays) == 0, nil
+	})
+}
+
 const askForInvitation = "Ask your Settle registrar (who manages access) for a new invitation."
 
 var (

@@ -118,8 +118,8 @@ func (c *chooser) allowsStatement(e *bodiedEntry) bool {
 		return c.mine[f.Person] || c.helpers[f.Person] || c.everHeld(f.Person, core.RoleLead|core.RoleCoordinator)
 	case *core.EntriesSigned:
 		return e.outcome == core.Applied && slices.ContainsFunc(f.Seqs, func(seq uint64) bool { return c.chosen[core.Ref{Device: f.Of, Seq: seq}] != nil })
-	case *core.MemberLeft:
-		return c.members[f.Person]
+	case *core.MemberLeft: // it lists their guests, so it waits until she has joined
+		return c.members[f.Person] && !c.device.IsZero()
 	case *core.MemberErased:
 		return c.members[f.Person]
 	case *core.MemberMerged:

@@ -96,9 +96,9 @@ func (s *Store) Plan(ctx context.Context, id core.ID) (p coming.Plan, err error)
 	return p, err
 }
 
-// ownHelp returns the described plan of one-off help that the user has accepted or is asked for. Otherwise it is empty.
+// ownHelp returns the described plan of help that the user has accepted or is asked for. Otherwise it is empty.
 func (a *asking) ownHelp(ctx context.Context, pairing core.ID) (coming.Plan, error) {
-	all, err := a.helpPlans(ctx, "p.at > 0 AND p.state IN ({pairing: asked, accepted}) AND p.id = ? AND o.volunteer = ?", pairing, a.me.Person)
+	all, err := a.helpPlans(ctx, "p.state IN ({pairing: asked, accepted}) AND p.id = ? AND o.volunteer = ?", pairing, a.me.Person)
 	if err != nil || len(all) == 0 {
 		return coming.Plan{}, err
 	}
@@ -113,7 +113,8 @@ func (a *asking) readPlans(ctx context.Context, rows *today.Rows) error {
 	if err != nil {
 		return err
 	}
-	help, err := a.helpPlans(ctx, "p.state = {pairing: accepted} AND o.volunteer = ? AND max(p.at, ifnull(v.at, 0)) > ?",
+	help, err := a.helpPlans(ctx, `p.state = {pairing: accepted} AND (p.at > 0 OR o.kind = {help: buddy})
+		AND o.volunteer = ? AND max(p.at, ifnull(v.at, 0)) > ?`,
 		a.me.Person, a.now-day)
 	rows.Plans = coming.Ahead(append(stays, joinOutings(help)...), a.now)
 	return err
@@ -245,7 +246,7 @@ func (a *asking) helpPlans(ctx context.Context, condition string, args ...any) (
 			max(iif(v.lands_since >= p.asked_at AND v.at <> p.at, v.lands_since, 0), iif(v.airport_since > p.asked_at, v.airport_since, 0)),
 			p.state = {pairing: accepted}, ifnull(v.airport_since > p.asked_at, 0), o.id
 		FROM offer o CROSS JOIN pairing p ON p.offer = o.offer LEFT JOIN aggregate g ON g.subject = p.arrival LEFT JOIN arrival v ON v.arrival = g.id
-		WHERE (p.at > 0 OR o.kind = {help: buddy}) AND o.volunteer_left = 0 AND `+condition, args, func(r *row) []any {
+		WHERE o.volunteer_left = 0 AND `+condition, args, func(r *row) []any {
 		return []any{
 			&r.ID, &r.Person, &r.GuestOrg, &r.Agreed, &r.Help, &r.Meeting, &r.arrival,
 			&r.named, &r.asked, &r.guest.Closed, &r.guest.Lands, &r.guest.Airport, &r.guest.Moved, &r.accepted, &r.guest.NewAirport, &r.Offer,

@@ -7,6 +7,7 @@ import (
 
 	"settle.example/settle/internal/written"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/notice"
 	"settle.example/settle/marketplace/notice/coming"
 	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/volunteers"
@@ -97,6 +98,12 @@ func (s *taskSource) opened(ref core.Ref) map[core.Field]string {
 
 // describeLead uses the lead's own record where this computer can read it, and otherwise the copy for this plan.
 func (a *asking) describeLead(ctx context.Context, p *coming.Plan) (err error) {
+	urgent, err := notice.OutOfHoursText(trialView{ctx, a}, p.GuestOrg)
+	if err != nil {
+		return err
+	}
+	p.OutOfHours = notice.CleanText(urgent)
+
 	if p.LeadName, err = a.person(ctx, p.Lead); err != nil || p.LeadPhoneIn.IsZero() {
 		return err
 	}

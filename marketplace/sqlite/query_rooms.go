@@ -260,6 +260,10 @@ func (s *Store) RoomDetail(ctx context.Context, id core.ID) (rooms.RoomDetail, e
 			return err
 		}
 		d.Mine = !a.me.Person.IsZero() && d.Room.MayChange(a.sys, a.me, a.today)
+		if v := (trialView{ctx, a}); rooms.IsForHost(v, &d.Room) {
+			_, refusal := rooms.RoomToWithhold(v, d.ID)
+			d.MayWithhold = refusal == nil
+		}
 		d.KeptHere = d.Keeper == a.self && !a.self.IsZero()
 		if d.KeptBy, err = a.keeper(ctx, f.room.Keeper, f.room.Facts.Host); err != nil {
 			return err

@@ -63,14 +63,15 @@ func (a *asking) taskRows(ctx context.Context, q today.Query) (rows *today.Rows,
 		a.readBookings, a.readTwins, a.readMaybeTwins, a.readLodgers, a.readDenials, a.readUncounted,
 		a.readPairings, a.readChecks, a.readEdits, a.readGaps, a.readLandings, a.readUnled,
 		a.readSearches, a.readWishesToMove, a.readWorkload, a.readNotices, a.readExpired,
-		a.readBusyVolunteers, a.readOutdatedHelp, a.readUnreadyRooms, a.readWrongClaims, a.readUnfinishedRooms, a.readOfferedRooms,
+		a.readBusyVolunteers, a.readOutdatedHelp, a.readUnreadyRooms, a.readWrongClaims, a.readChangedRooms,
+		a.readUnfinishedRooms, a.readOfferedRooms,
 		a.readAwaitedHosts, a.readGiveaways, a.readNewNumbers, a.readOutings,
 		a.readMembers, a.readSetup, a.readAreas, a.readPledges, a.readMoves, a.readPlans, a.readMessages,
 	}
 	if a.me.Device == a.self { // these depend on this device's keys and notes
 		readers = append(readers, a.readHomes, a.readComputer, a.readUndone, a.readHeldUp, a.readAccess, a.readHandovers, a.readSafety)
 		readers = append(readers, a.readEndedLogs, a.readStrayAnswers)
-		readers = append(readers, a.readDelivery, a.readIdle, a.readCancellations, a.readReminders)
+		readers = append(readers, a.readDelivery, a.readIdle, a.readUnheard, a.readReminders)
 		readers = append(readers, a.readUncopied, a.readWaitingMatches)
 	}
 	for _, read := range readers {

@@ -56,6 +56,7 @@ type tx struct {
 	erased         bool                   // on request, rather than with age
 	truncate       bool                   // something was erased, so the WAL must be truncated
 	emptied        bool                   // an aggregate may have lost its last entry
+	contactChanged bool                   // a member's contact details or choices were folded
 	membersChanged bool                   // the system was folded: grants may be due
 	joiners        []core.Actor           // devices that joined without that; only their grants may be due
 	plans          map[core.ID]bool       // arrivals whose gaps must be recomputed

@@ -216,14 +216,18 @@ func (v *view) Text(ref core.Ref) (map[core.Field]string, error) {
 // Both views share these queries on the projections.
 
 // lodgersIn returns the largest number of guests that the home has at one time within dates, leaving one booking out.
+// It counts a yes that is waiting for the keeper.
 func lodgersIn(ctx context.Context, q querier, home core.ID, dates core.Range, except core.ID) (int, error) {
 	type step struct {
 		on   core.Date
 		more int
 	}
 	var steps []step
-	err := q.each(ctx, `SELECT b.held_from, b.held_to, b.people FROM room r CROSS JOIN booking b ON b.room = r.room
-		WHERE r.home = ? AND b.held_to > ? AND b.held_from < ? AND b.id <> ?`,
+	err := q.each(ctx, `SELECT first_night, leaving, people FROM (
+			SELECT b.id, b.people, iif(b.held_to > 0, b.held_from, b.starts) AS first_night, iif(b.held_to > 0, b.held_to, b.ends) AS leaving
+			FROM room r CROSS JOIN booking b ON b.room = r.room
+			WHERE r.home = ? AND (b.held_to > 0 OR b.state = {booking: requested} AND b.consent_at > 0))
+		WHERE leaving > ? AND first_night < ? AND id <> ?`,
 		[]any{home, dates.From, dates.To, except}, func(scan scanner) error {
 			var held core.Range
 			var people int

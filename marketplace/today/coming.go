@@ -39,6 +39,12 @@ func isComing(k core.TaskKind) bool {
 	return k == taskGuestDue || k == taskHelpDue || k == taskGuestChanged || k == taskHelpChanged
 }
 
+// awaitsStillGo reports whether a driver has yet to say if they can meet a flight that has moved.
+func (r *reader) awaitsStillGo(p *coming.Plan) bool {
+	isAgreedPickup := p.Help == core.OfferPickup && p.State == coming.Confirmed
+	return isAgreedPickup && !p.InDoubt() && !p.Guests[0].Moved.IsZero() && p.Starts() > r.now
+}
+
 // taskOfPlan also reports whether the plan counts as a task.
 func (r *reader) taskOfPlan(p *coming.Plan) (t task, counts bool) {
 	due, changed := taskGuestDue, taskGuestChanged
@@ -50,8 +56,8 @@ func (r *reader) taskOfPlan(p *coming.Plan) (t task, counts bool) {
 	if p.Help == core.OfferBuddy { // nobody expects them at the airport
 		return t, false
 	}
-	if !t.urgent && p.JustChanged(r.now) {
-		t.kind = changed
+	if !t.urgent && (p.JustChanged(r.now) || r.awaitsStillGo(p)) {
+		t.kind, t.urgent = changed, r.awaitsStillGo(p)
 	}
 	return t, t.urgent || t.kind == changed
 }
@@ -157,7 +163,7 @@ func (r *reader) wordPlan(p coming.Plan, t task) Coming {
 	default:
 		c.Title = fmt.Sprintf("%s %s coming to stay %s", names, verb, when)
 	}
-	if p.Help == core.OfferPickup && p.State == coming.Confirmed && !p.InDoubt() && !p.Guests[0].Moved.IsZero() && p.Starts() > r.now {
+	if r.awaitsStillGo(&p) {
 		g := p.Guests[0]
 		c.MendedBy([]command.Way{{Label: "I can still go", Do: volunteers.StillGo{Pairing: p.ID, Lands: g.Lands, Airport: g.Airport}}})
 	}

@@ -20,7 +20,7 @@ const (
 
 	// TaskPassOnStop names the leads who may not have received a stop that the user made.
 	TaskPassOnStop core.TaskKind = "pass_on_stop"
-	// TaskPassOnCancellation says that a guest's lead may not have received a cancellation that the user made.
+	// TaskPassOnCancellation says that a guest's lead may not have received a cancellation or another answer.
 	TaskPassOnCancellation core.TaskKind = "pass_on_cancellation"
 )
 
@@ -43,7 +43,7 @@ func (r *reader) findSharingTasks() {
 	if s.Unreceived {
 		r.addWorded(task{kind: taskUnreceived}, text{title: computer.UnreceivedWarning, detail: computer.CheckUploads})
 	}
-	r.findUnheardCancellations()
+	r.findUnheard()
 	for _, stop := range r.rows.UnheardStops {
 		r.addWorded(task{kind: TaskPassOnStop, about: stop.Subject, urgent: true}, text{
 			title: "Tell other leads that placements with " + stop.Name + " are stopped",
@@ -132,27 +132,6 @@ func (r *reader) whoIsAhead() string {
 		}
 	}
 	return cmp.Or(r.listPeople(people), "whoever has your other computer")
-}
-
-func (r *reader) findUnheardCancellations() {
-	for _, c := range r.rows.Cancellations {
-		what, due := "the stay from "+c.Dates.String(), startOf(c.Dates.From)
-		if c.Room.IsZero() {
-			what, due = "the help on "+c.Meeting.Date().Long(), c.Meeting
-		}
-		if !c.Progress.IsMissing(c.At, due, r.now) {
-			continue
-		}
-		phone := "phone them"
-		if c.LeadPhone.Text != "" {
-			phone += " on " + c.LeadPhone.Text
-		}
-		r.addWorded(task{kind: TaskPassOnCancellation, about: c.ID, due: due}, text{
-			title: "Tell " + r.nameOf(c.Lead) + " that " + what + " is cancelled",
-			detail: "Their computer has not confirmed that it has received this, so the guest may still be relying on it. " +
-				"If you have not told them yourself, " + phone + ".",
-		})
-	}
 }
 
 func (r *reader) findWhoNeedsFile() {

@@ -228,7 +228,7 @@ func (r *reader) describeBedGap(t *text, a *guests.ArrivalRow, g command.Gap, b 
 	case command.CauseGone:
 		detail = fmt.Sprintf("The host of %s is no longer a member.", room)
 	case command.CauseLapsed:
-		detail = fmt.Sprintf("The booking for %s was not confirmed in time.", room)
+		detail = fmt.Sprintf("The booking for %s was not confirmed in time. If the host’s answer reached you late, ask them again.", room)
 	case command.CauseStaying:
 		if _, whole := r.Booking(g.About); whole != nil && bookings.DisputeOf(whole) != nil {
 			return a.Name + " may have no bed", fmt.Sprintf("Their booking for %s has ended. Check where they are staying.", room)

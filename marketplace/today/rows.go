@@ -44,6 +44,7 @@ type Rows struct {
 	Homes        []Home // the person's own, where this computer cannot read the address
 	Edits        []ReplacedEdit
 	Unready      []UnreadyRoom
+	ChangedRooms []core.ID // that may have news for their host or her leads
 	WrongClaims  []WrongClaim
 	AwaitedHosts []AwaitedHost
 	Named        []match.Helper
@@ -119,7 +120,8 @@ type Rows struct {
 
 	Delivery      computer.Standing
 	UnheardStops  []UnheardStop
-	Cancellations []Cancellation
+	Unheard       []Unheard
+	UnheardReport core.Instant // when the user made their oldest report that no full computer holds
 	Uncopied      Uncopied
 }
 
@@ -359,13 +361,6 @@ type UnheardStop struct {
 	Subject core.ID
 	Name    string
 	Leads   []core.ID
-}
-
-// Cancellation is a bed or help that was called off on this computer, and how far that has got towards the guest's lead.
-type Cancellation struct {
-	coming.Plan
-	At       core.Instant
-	Progress computer.Delivery
 }
 
 // NewNumber is a host's or volunteer's phone number that their guest has yet to be given.

@@ -157,7 +157,7 @@ var finders = []func(*reader){
 	(*reader).findHandoverTasks, (*reader).findAccessTasks, (*reader).findRentChanges, (*reader).findBackupTasks,
 	(*reader).findHostsInTeams,
 	(*reader).findOwnGuests, (*reader).findUncountedNights,
-	(*reader).findLostWork, (*reader).findStrayAnswers,
+	(*reader).findRoomNews, (*reader).findLostWork, (*reader).findStrayAnswers,
 	(*reader).findUndoneBookings, (*reader).findHeldUpBookings, (*reader).findDoubtfulBeds, (*reader).findLaterDepartures,
 }
 

@@ -87,7 +87,7 @@ func (w *Volunteer) withdrawExcess(v command.View) (due []core.Draft) {
 	return due
 }
 
-// NodeDue hands an offer to a node when that is due, or to a computer that may free its slots once they are used up.
+// NodeDue hands an offer to a node or a lead when that is due, or to a computer that may free its slots once they are used up.
 func NodeDue(v command.View, o *core.Offer) (due []core.Draft, err error) {
 	sys, me, today := v.System(), v.Actor(), core.DateOf(v.Now())
 	hand := func(to core.DeviceID) core.Draft {
@@ -100,8 +100,17 @@ func NodeDue(v command.View, o *core.Offer) (due []core.Draft, err error) {
 			return []core.Draft{hand(other.Device)}, nil
 		}
 	}
+	if o.NeedsNewer || o.State == core.OfferClosed {
+		return nil, nil
+	}
+	if lead, isDue, err := members.LeadToHandTo(v, &o.Kept, o.Facts.Org, o.Facts.Volunteer); err != nil {
+		return nil, err
+	} else if isDue {
+		return []core.Draft{hand(lead)}, nil
+	}
+
 	to, ok := members.NodeToHandTo(v, &o.Kept, o.Facts.Org, usedUp && mayFree)
-	if !ok || o.NeedsNewer || o.State == core.OfferClosed || !sys.IsReadyNode(to) {
+	if !ok || !sys.IsReadyNode(to) {
 		return nil, nil
 	}
 	if keeps && mayFree {

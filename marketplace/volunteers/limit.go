@@ -152,14 +152,27 @@ func (w *Volunteer) Accepted(except core.ID) []Commitment {
 	return slices.DeleteFunc(slices.Clone(w.Commitments), func(c Commitment) bool { return !c.Accepted || c.Pairing == except })
 }
 
-// clashOf checks a pairing against all that its volunteer has accepted.
+// promised adds to the accepted commitments any earlier yes that is waiting for its keeper.
+func (w *Volunteer) promised(next *core.Pairing) []Commitment {
+	all := w.Accepted(next.ID)
+	isAnswered := !next.ConsentAt.IsZero() || !next.Claim.IsZero()
+	for _, c := range w.Commitments {
+		isWaiting := !c.Accepted && !w.offer(c.Offer).Pairing(c.Pairing).ConsentAt.IsZero()
+		if isWaiting && !isAnswered {
+			all = append(all, c)
+		}
+	}
+	return all
+}
+
+// clashOf checks a pairing against all that its volunteer has agreed to.
 func clashOf(v command.View, o *core.Offer, p *core.Pairing) (Clash, *Volunteer, error) {
 	w, err := volunteerOfOffer(v, o)
 	if err != nil {
 		return NoClash, nil, err
 	}
 	next, err := commitmentOf(v, o, p)
-	return w.ClashWith(o, &next, w.Accepted(p.ID)), w, err
+	return w.ClashWith(o, &next, w.promised(p)), w, err
 }
 
 // checkRoomFor returns why the volunteer cannot accept a request.

@@ -34,10 +34,17 @@ func (s *screen) hasPlan() bool {
 	return s.b.plan.State != coming.Over && s.b.plan.State != coming.Cancelled
 }
 
-// markRead records that the messages have been seen, when the page is opened. One that arrives later stays unread,
-// because nobody may be looking. So does one whose reading cannot be saved.
+// markRead records that the messages have been seen, when the page is opened. One whose reading cannot be saved
+// stays unread.
 func (s *screen) markRead() {
 	s.desk.Try(bookings.ReadMessages{Booking: s.id}, "", func(command.Receipt) {}, func(error) {})
+}
+
+// Closed counts a message that arrived while the page was open as read. Until now, nobody may have been looking.
+func (s *screen) Closed() {
+	if s.loaded && s.b.conversation.Unread > 0 {
+		s.markRead()
+	}
 }
 
 // phoneToo asks for a phone call only if there is a number.

@@ -74,8 +74,10 @@ func (s *screen) whoHasAddress() string {
 	case s.b.Side != core.SideHost:
 		return ""
 	case s.awaitsOwnAnswer():
-	case !s.b.Fold.ConfirmedAt.IsZero(), !s.b.Fold.AcceptedAt.IsZero() && s.b.Fold.Via == core.ViaApp:
+	case !s.b.Fold.ConfirmedAt.IsZero():
 		return "These details have been shared with the guest’s leads and the coordinators."
+	case !s.b.Fold.AcceptedAt.IsZero() && s.b.Fold.Via == core.ViaApp:
+		return "The guest’s leads and the coordinators get these details with your answer."
 	case !s.b.State.Open():
 		return ""
 	case s.isHost():

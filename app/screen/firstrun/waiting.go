@@ -1,6 +1,7 @@
 package firstrun
 
 import (
+	"cmp"
 	"context"
 	"strings"
 
@@ -71,14 +72,15 @@ func (w *Waiting) build() {
 	w.folder = xwidget.NewButton(xwidget.Primary, "", w.chooseFolder)
 	w.folderRow = xwidget.Row(0, w.folder)
 	title := "Joining " + w.about.name()
-	hello := "Settle needs to download the shared records from your colleagues’ computers. " +
-		"If you close Settle, the download will continue the next time you open it."
+	hello := "Settle is waiting for a colleague’s computer to let you in. " +
+		"If you close Settle, it will continue the next time you open it."
+	inviter := cmp.Or(w.about.Sender, "the person who invited you")
 	if w.about.Person != "" {
 		hello = "Welcome, " + w.about.Person + ". " + hello
 	}
 	address := xwidget.NewTextField("node.trust.example:7946")
 	address.MaxLength = 120
-	field := xwidget.NewField("Another network address", "If your registrar gives you another address, enter it here", address)
+	field := xwidget.NewField("Another network address", "If "+inviter+" gives you another address, enter it here", address)
 	add := func() { w.add(address, field) }
 	address.OnSubmitted = func(string) { add() }
 	w.p.put(look.ReadableWidth,
@@ -86,9 +88,9 @@ func (w *Waiting) build() {
 		xwidget.NewText(xwidget.Muted, hello),
 		xwidget.NewCard(xwidget.VBox(look.Space16, w.now, w.panel, w.next, w.problem, w.result, w.folderRow)),
 		xwidget.NewTitledCard("If Settle cannot connect", xwidget.VBox(look.Space16,
-			xwidget.NewText(xwidget.Body, "Ask your registrar for a transfer file, which lets you get the records without "+
+			xwidget.NewText(xwidget.Body, "Ask "+inviter+" for a transfer file, which lets you join without "+
 				"a network. Import the file or drag it onto this window. "+
-				"Your registrar may need a transfer file from you first. "+
+				"They may need a transfer file from you first. "+
 				"If you are sent a new invitation, select “Stop joining” below and start again."),
 			xwidget.Flow(look.Space16, xwidget.NewIconButton(xwidget.Secondary, look.IconUpload, "Import a transfer file", w.choose),
 				xwidget.NewIconButton(xwidget.Secondary, look.IconDownload, "Save a transfer file", w.save)),
@@ -147,7 +149,7 @@ func (w *Waiting) words(j Joining) (now, next string) {
 		return "Connecting to " + name + "…", "Settle is trying to connect to " + strings.Join(w.about.Addresses, ", ") + "."
 	case w.about.NoDiscovery:
 		return "Settle needs a network address or a transfer file.", "Your invitation does not include a network address. " +
-			"Ask your registrar for an address or a transfer file."
+			"Ask " + cmp.Or(w.about.Sender, "the person who invited you") + " for an address or a transfer file."
 	}
 	return "Connecting to " + name + "…", "Settle is searching the local network."
 }

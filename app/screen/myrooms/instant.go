@@ -17,7 +17,7 @@ func (s *roomPage) instant() fyne.CanvasObject {
 	verb := "Change rules"
 	if !s.d.Instant.On {
 		words, verb = append(words, xwidget.NewText(xwidget.Caption, "You can set rules so that Settle accepts suitable "+
-			"requests for you straight away, day or night.")), "Set acceptance rules"
+			"requests for you, whenever the computer that manages this calendar is connected.")), "Set acceptance rules"
 	}
 	return xwidget.NewTitledCard("Automatic acceptance", xwidget.VBox(look.Space16, xwidget.VBox(look.Space4, words...),
 		xwidget.Flow(0, xwidget.NewButton(xwidget.Secondary, verb, s.askInstant))))

@@ -65,11 +65,11 @@ func (s *roomPage) paused() string {
 	return "The listing for “" + s.name() + "” is paused. Nobody can request the room."
 }
 
-// askAboutGuests saves the answers with a pause. It then retires the listing, if that was asked for and nobody is left.
+// askAboutGuests saves the answers with the change of status.
 func (s *roomPage) askAboutGuests(to core.RoomState, guests []*guestQuestion) {
 	form := ui.ActForm{
 		Title: "Stop offering “" + s.name() + "”?", Verb: "Stop offering room", Cancel: "Go back", Destructive: true,
-		Body: "Nobody else will be able to request the room. While it still has a guest, its listing will only be paused.",
+		Body: "Nobody else will be able to request the room. Any guest that you keep can finish their stay.",
 	}
 	if to == core.RoomPaused {
 		form.Title, form.Verb, form.Body = "Pause “"+s.name()+"”?", "Pause listing", "Nobody else will be able to request the room."
@@ -89,15 +89,14 @@ func (s *roomPage) askAboutGuests(to core.RoomState, guests []*guestQuestion) {
 		for _, q := range guests {
 			all.Commands = append(all.Commands, q.commands()...)
 		}
-		if s.d.State == core.RoomLive {
-			all.Commands = append(all.Commands, bookings.MoveRoom{Room: s.d.ID, To: core.RoomPaused})
+		if s.d.State != to {
+			all.Commands = append(all.Commands, bookings.MoveRoom{Room: s.d.ID, To: to})
 		}
 		return all
 	}
 	form.Done = func(command.Receipt) {
-		if to == core.RoomRetired && !slices.ContainsFunc(guests, (*guestQuestion).remains) {
-			// Its message has no Undo, which would not bring the bookings back.
-			s.desk.Act(bookings.MoveRoom{Room: s.d.ID, To: to}, "", func(command.Receipt) { s.desk.Toast(s.retired(), nil) })
+		if to == core.RoomRetired { // neither message has an Undo, which would not bring the bookings back
+			s.desk.Toast(s.retired(), nil)
 		} else {
 			s.desk.Toast(s.paused(), nil)
 		}
@@ -129,8 +128,6 @@ type guestQuestion struct {
 	day             *xwidget.DateField
 	question, leave *xwidget.Field
 }
-
-func (q *guestQuestion) remains() bool { return q.answer.Value() != endsBooking }
 
 func (q *guestQuestion) options() []xwidget.Option {
 	yes, shorter := xwidget.Option{Value: keepsGuest, Label: "Yes"}, xwidget.Option{Value: shortensStay, Label: "No, they need to leave earlier"}

@@ -63,11 +63,12 @@ func (s *screen) showHeader() {
 	}
 	s.manage.Hidden, s.change.Hidden = !d.Mine, !d.Mine
 	s.stop.Hidden = !d.Mine || d.State != core.RoomLive && d.State != core.RoomPaused
+	s.block.Hidden = !d.MayWithhold || d.State == core.RoomRetired
 	s.header.Title, s.header.Subtitle = s.name(), s.subtitle()
 	if s.sent == nil {
-		s.header.SetActions(s.stop, s.manage, s.change, s.ask)
+		s.header.SetActions(s.block, s.stop, s.manage, s.change, s.ask)
 	} else {
-		s.header.SetActions(s.stop, s.manage, s.change, s.booking)
+		s.header.SetActions(s.block, s.stop, s.manage, s.change, s.booking)
 	}
 	s.page.Refresh()
 }

@@ -50,6 +50,7 @@ type screen struct {
 	ask          *xwidget.Button
 	change       *xwidget.Button
 	manage, stop *xwidget.Button
+	block        *xwidget.Button
 	booking      *xwidget.Button // in the place of ask, after the request
 	gallery      *xwidget.Gallery
 	photos       *xwidget.Photos
@@ -66,6 +67,7 @@ func New(desk ui.Desk, data Data, r ui.Route) ui.Screen {
 func (s *screen) Content() fyne.CanvasObject {
 	s.ask = xwidget.NewButton(xwidget.Primary, "Request this room", s.openRequest)
 	s.manage = xwidget.NewButton(xwidget.Quiet, "Calendar and rent", func() { s.desk.Go(ui.ToID(ui.PageMyRooms, s.d.ID)) })
+	s.block = xwidget.NewButton(xwidget.Quiet, "Host is not available", s.withhold)
 	s.stop = xwidget.NewButton(xwidget.Quiet, "Stop offering room", func() { s.desk.Go(ui.ToID(ui.PageMyRooms, s.d.ID).Set("do", "stop")) })
 	s.change = xwidget.NewIconButton(xwidget.Secondary, look.IconEdit, "Edit listing", func() { s.desk.Go(ui.ToID(ui.PageListRoom, s.d.ID)) })
 	s.ask.Hide()

@@ -28,10 +28,15 @@ func (r *buttonRow) add(kind xwidget.ButtonKind, label string, pressed func()) {
 	*r = append(*r, ui.CompactButton(kind, label, pressed))
 }
 
+// hasFlightMoved reports whether a driver has yet to say if they can meet a new landing.
+func (s *screen) hasFlightMoved(p volunteers.PairingRow) bool {
+	return p.State == core.PairingAccepted && !p.Lands.IsZero() && core.LandedBy(p.Lands) > core.InstantOf(s.desk.Now())
+}
+
 // volunteerButtons returns what a volunteer can do, or a lead on their behalf.
 func (s *screen) volunteerButtons(g group, accept xwidget.ButtonKind) (row buttonRow) {
 	for _, p := range g {
-		if p.State != core.PairingAccepted || p.Lands.IsZero() || core.LandedBy(p.Lands) <= core.InstantOf(s.desk.Now()) {
+		if !s.hasFlightMoved(p) {
 			continue
 		}
 		label := "I can still go"

@@ -159,6 +159,8 @@ func (s *screen) tag(g group) (look.Tone, string) {
 		return look.Warning, "Answer as soon as you can"
 	case needsAnswer(p):
 		return look.Warning, "Answer by " + standing.By(now, by)
+	case slices.ContainsFunc(g, s.hasFlightMoved):
+		return look.Warning, "The flight has changed"
 	case s.isPast(p):
 		return look.Warning, "Did it take place?"
 	case s.isContactDue(p):

@@ -102,10 +102,10 @@ func (s *screen) changeLimit(w *match.Workload) {
 	}.Show(s.desk)
 }
 
-// mayBlockRooms is false for a lead if the host manages a room themselves.
+// mayBlockRooms is false for a host whose leads manage all their rooms.
 func (s *screen) mayBlockRooms() bool {
 	managedByHost := slices.ContainsFunc(s.got.rooms, func(r *core.Room) bool { return !r.Facts.Host.IsZero() })
-	return len(s.got.rooms) > 0 && s.actsForOther() != managedByHost
+	return len(s.got.rooms) > 0 && (s.actsForOther() || managedByHost)
 }
 
 func (s *screen) addDaysAway(w *match.Workload) {

@@ -60,10 +60,10 @@ func readPage(ctx context.Context, data Data, me command.Me, r ui.Route) (got pa
 	return got, err
 }
 
-// readLeads names the lead of the user's one-off help as Home does, with their number.
+// readLeads names the lead of the user's help as Home does, with their number.
 func (d *pageData) readLeads(ctx context.Context, data Data) error {
 	for i, p := range d.pairings {
-		if !p.Kind.OneOff() {
+		if p.State != core.PairingAsked && p.State != core.PairingAccepted {
 			continue
 		}
 		plan, err := data.Plan(ctx, p.Pairing)

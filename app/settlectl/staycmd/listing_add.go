@@ -10,6 +10,7 @@ import (
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/region"
 	"settle.example/settle/marketplace/rooms"
+	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -110,12 +111,16 @@ func (c *listingAddCmd) Run(e *cli.Env) error {
 		if err != nil {
 			return err
 		}
+		checks, err := c.checks(e, s, facts.Supply)
+		if err != nil {
+			return err
+		}
 		receipt, err := e.Do(s, rooms.ListRoom{
 			Facts: facts, Words: c.checked(e, rooms.RoomWords{
 				Title: c.Title, Description: c.Description, HouseRules: c.Rules, HouseholdNotes: c.livingFlags.over(rooms.HouseholdNotes{}),
 			}, facts.Supply, known),
 			Contact: rooms.RoomContact{Phone: c.Phone, Email: c.Email, DoorNotes: c.DoorNotes},
-			Safety:  c.safetyFlags.over(rooms.RoomSafety{}), Declared: c.declareFlags.over(core.Declaration{}),
+			Safety:  checks, Declared: c.declareFlags.over(core.Declaration{}),
 			Week: c.Rent, Live: c.Rent > 0 && !c.Draft, For: owner,
 		})
 		if err != nil {
@@ -194,4 +199,14 @@ func findHome(e *cli.Env, s *sqlite.Store, typed string, owner core.ID) (core.ID
 		return mine[0], nil
 	}
 	return core.ID{}, core.Errorf(core.Invalid, "There is more than one home. Use --home to choose one.")
+}
+
+// checks needs no colleague's name where the trust checks every host before approving them.
+func (c *listingAddCmd) checks(e *cli.Env, s *sqlite.Store, supply core.Supply) (rooms.RoomSafety, error) {
+	checks := c.safetyFlags.over(rooms.RoomSafety{})
+	policy, err := safety.ReadAll(e.Ctx, s, safety.PolicyOf)
+	if policy.Required && supply == core.SupplyHome {
+		checks.VouchedBy = cmp.Or(checks.VouchedBy, rooms.VouchedByTrust)
+	}
+	return checks, err
 }

@@ -14,7 +14,7 @@ type listingInstantCmd struct {
 	MinNights int    `help:"The minimum number of nights."`
 	MaxNights int    `help:"The maximum number of nights."`
 	Notice    int    `placeholder:"DAYS" help:"The minimum number of days' notice before the first night."`
-	Gap       int    `placeholder:"DAYS" help:"The minimum number of days between one guest leaving and the next arriving."`
+	Gap       int    `placeholder:"DAYS" help:"The minimum number of days between one guest leaving and the next arriving. It applies to every request, even with --for none."`
 }
 
 // instantOut is the rules in force.
@@ -38,12 +38,27 @@ func instantOf(r *core.RoomRules) instantOut {
 	return out
 }
 
+// keepGap saves the gap in the listing too. Otherwise a request that breaks it would still go to the host.
+func (c *listingInstantCmd) keepGap(e *cli.Env, s *sqlite.Store, room core.ID) error {
+	d, err := s.RoomDetail(e.Ctx, room)
+	if err != nil || c.Gap == 0 || c.Gap == d.Facts.GapDays {
+		return err
+	}
+	facts := d.Facts.Clone()
+	facts.GapDays = c.Gap
+	_, err = e.Do(s, rooms.ChangeRoom{Room: room, Facts: facts})
+	return err
+}
+
 // Run sets them.
 func (c *listingInstantCmd) Run(e *cli.Env) error {
 	return e.WithID(e.Room, c.Room, func(s *sqlite.Store, id core.ID) error {
 		rules := core.RoomRules{On: c.For != "none", MinNights: c.MinNights, MaxNights: c.MaxNights, NoticeDays: c.Notice, GapDays: c.Gap}
 		if c.For == "any" {
 			rules.For = core.InstantAny
+		}
+		if err := c.keepGap(e, s, id); err != nil {
+			return err
 		}
 		if _, err := e.Do(s, rooms.SetInstantRules{Room: id, RoomRules: rules}); err != nil {
 			return err

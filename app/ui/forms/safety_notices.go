@@ -12,6 +12,7 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/notice"
 	"settle.example/settle/marketplace/safety"
 )
 
@@ -29,7 +30,11 @@ func StoppedBookings(v command.View) (map[core.ID]bool, error) {
 
 // OwnApproval returns where the user stands as a host or volunteer.
 func OwnApproval(v command.View) (safety.Approval, error) {
-	return safety.ApprovalOf(v, core.ID{})
+	approval, err := safety.ApprovalOf(v, core.ID{})
+	if err == nil && approval.State != safety.Approved {
+		approval.WhoToPhone, err = notice.WhoToPhone(v)
+	}
+	return approval, err
 }
 
 // ApprovalProgress tells hosts and volunteers whether they have been approved. A stop never changes it.
@@ -37,8 +42,7 @@ func ApprovalProgress(a safety.Approval) fyne.CanvasObject {
 	if a.State == safety.Approved {
 		return xwidget.Row(look.Space8, xwidget.NewGlyph(look.IconCheck, look.Success.Figure(), 20), xwidget.Grow(paragraph(a.OwnProgress())))
 	}
-	return xwidget.NewBanner(xwidget.BannerInfo, a.OwnProgress(), "Every host and volunteer is checked, to keep everyone safe. "+
-		"Ask a recruitment lead at your trust if you have not heard from them.")
+	return xwidget.NewBanner(xwidget.BannerInfo, a.OwnProgress(), "Every host and volunteer is checked, to keep everyone safe. "+a.WhoToPhone)
 }
 
 // ClearanceWarning shows a clearance that has a warning.

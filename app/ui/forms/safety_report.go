@@ -10,6 +10,9 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/notice"
+	"settle.example/settle/marketplace/notice/coming"
 	"settle.example/settle/marketplace/safety"
 )
 
@@ -36,7 +39,14 @@ func loadBriefings(desk ui.Desk, src safety.Source, c safety.Report, open func(b
 			return b, err
 		}
 		c.AboutGuest = true
-		b.guest, err = safety.BriefingFor(v, c)
+		if b.guest, err = safety.BriefingFor(v, c); err != nil || v.Actor().Roles.Has(members.LeadRoles) {
+			return b, err
+		}
+		// No lead is named, because the report may be about them.
+		urgent, err := notice.OutOfHoursText(v, v.Actor().Org)
+		if urgent != "" {
+			b.host.Emergency += " " + coming.OutOfHoursLabel + notice.CleanText(urgent)
+		}
 		return b, err
 	}, open)
 }

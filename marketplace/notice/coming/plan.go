@@ -42,6 +42,7 @@ type Plan struct {
 	RoomTitle, Going      string       // Going is where a driver takes the guest
 	LeadName, LeadOrgName string
 	LeadPhone             Detail
+	OutOfHours            string // of the guests' trust
 	Pays                  []string
 	Stay                  *payment.Stay `json:"-"`
 	ToDo                  []Line        `json:"-"` // if the reader is the host

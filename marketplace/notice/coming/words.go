@@ -184,16 +184,25 @@ func (p *Plan) Contacts() []Line {
 	return append(all, p.LeadLine())
 }
 
-// LeadLine names the recruitment lead, with their number.
+// LeadLine says who to phone: the recruitment lead, and then the number that is answered at night.
 func (p *Plan) LeadLine() Line {
+	var lead string
 	switch {
 	case p.LeadName == "":
-		return Line{"Lead", "not named yet. Ask the recruitment team at " + p.LeadOrgName}
+		lead = "not named yet. Ask the recruitment team at " + p.LeadOrgName
 	case p.LeadPhone.Text != "":
-		return Line{"Lead", p.LeadName + ", " + p.LeadPhone.Text}
+		lead = p.LeadName + ", " + p.LeadPhone.Text
+	default:
+		lead = p.LeadName + " (phone number " + p.LeadPhone.words() + ")"
 	}
-	return Line{"Lead", p.LeadName + " (phone number " + p.LeadPhone.words() + ")"}
+	if p.OutOfHours != "" {
+		lead += ". " + OutOfHoursLabel + p.OutOfHours
+	}
+	return Line{"Lead", lead}
 }
+
+// OutOfHoursLabel introduces a trust's out-of-hours number, on pages and in emails.
+const OutOfHoursLabel = "Urgent or out of hours: "
 
 // perGuest names the guests only where their lines differ.
 func (p *Plan) perGuest(linesOf func(Guest) []Line) (all []Line) {

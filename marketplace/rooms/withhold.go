@@ -1,0 +1,51 @@
+package rooms
+
+import (
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
+)
+
+// A lead who may say yes for a host may also record that she wants no guests, by blocking nights or pausing her listing.
+
+// IsForHost reports whether the actor is such a lead, for a room whose host manages her own listing.
+func IsForHost(v command.View, r *core.Room) bool {
+	sys, me, today := v.System(), v.Actor(), core.DateOf(v.Now())
+	return !r.MayChange(sys, me, today) && r.MayAnswer(sys, me, today)
+}
+
+// RoomToWithhold returns the room, where the actor may block its nights or pause it.
+func RoomToWithhold(v command.View, id core.ID) (*core.Room, error) {
+	r, err := v.Room(id)
+	if err != nil {
+		return nil, err
+	}
+	if !IsForHost(v, r) {
+		return RoomToChange(v, id)
+	}
+	if answersInPerson, err := members.BarredFromAnswering(v, r.Facts.Host); err != nil || !answersInPerson {
+		return r, err
+	}
+	return nil, core.Errorf(core.NotAllowed, "This host has chosen to answer requests themselves, so only they can block dates or pause "+
+		"the listing. Until they do, add a note on their page, which your trust’s leads will see before they request the room. "+
+		"A coordinator can also suspend the listing.")
+}
+
+// WithholdDrafts is [CalendarDrafts] for a person's decision, which a lead may be recording for the host.
+func WithholdDrafts(v command.View, r *core.Room, nights []core.Range, isUndone bool) []core.Draft {
+	if len(nights) == 0 || !IsForHost(v, r) {
+		return CalendarDrafts(v, r, nights, isUndone)
+	}
+	return []core.Draft{{Fact: &core.RoomWithheld{Room: r.ID, Nights: core.SplitRanges(nights), Undone: isUndone}}}
+}
+
+// PauseForHost drafts a lead's pause, or the end of one.
+func PauseForHost(v command.View, r *core.Room, isUndone bool) ([]core.Draft, error) {
+	if _, err := RoomToWithhold(v, r.ID); err != nil {
+		return nil, err
+	}
+	if !isUndone && r.State != core.RoomLive {
+		return nil, core.Errorf(core.Refused, "Nobody can request this room, because its status is “%s”.", r.State.Label())
+	}
+	return []core.Draft{{Fact: &core.RoomWithheld{Room: r.ID, Undone: isUndone}}}, nil
+}

@@ -91,7 +91,7 @@ func (p *Placement) Check(asked rooms.Findings) rooms.Findings {
 	}
 	if asked.Has(rooms.CalendarFindings) {
 		found |= rooms.Taken.If(!p.Room.FreeBut(p.Nights, p.booking)) | rooms.NoGap.If(p.tooClose() != nil) |
-			rooms.Reopening.If(p.reopening() != core.Range{} || p.promisedToOthers() != core.Range{}) |
+			rooms.Reopening.If(p.reopening() != core.Range{} || p.PromisedToOthers() != core.Range{}) |
 			rooms.SameBed.If(core.OverlapsAny(p.TwinNights, p.Nights))
 	}
 	if asked.Has(rooms.TurnedDown | rooms.RefusalFindings | rooms.RequestFindings) {
@@ -178,9 +178,9 @@ func (p *Placement) reopening() core.Range {
 	return core.Range{}
 }
 
-// promisedToOthers returns nights that the host has agreed to for other guests, but that the keeper has yet to hold. It
+// PromisedToOthers returns nights that the host has agreed to for other guests, but that the keeper has yet to hold. It
 // stops a second yes for them. A lead may still send a request, in case the first falls through.
-func (p *Placement) promisedToOthers() core.Range {
+func (p *Placement) PromisedToOthers() core.Range {
 	own, isAnswering := p.Room.BookingByID(p.booking)
 	if !isAnswering {
 		return core.Range{}

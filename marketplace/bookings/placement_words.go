@@ -100,7 +100,7 @@ func (p *Placement) refuseNights(code rooms.Findings) *core.Error {
 		return core.Errorf(core.NotFree, "The host needs a gap of %s between guests, and another guest is booked from %s. "+
 			"Choose other dates.", plural.Of(p.Room.Facts.GapDays, "day"), p.tooClose().Held)
 	case rooms.Reopening:
-		if promised := p.promisedToOthers(); promised.Nights() > 0 {
+		if promised := p.PromisedToOthers(); promised.Nights() > 0 {
 			return core.Errorf(core.NotFree, "This room has already been promised to another guest from %s. Choose other dates or decline.", promised)
 		}
 		return core.Errorf(core.NotFree, "Another guest may still need this room from %s. Their booking was ended by mistake and is "+

@@ -82,15 +82,11 @@ func (c *checker) sendingGuests(r *core.Room, b *core.Booking, names []string, d
 
 // promisedToAnother warns of a yes that is waiting for the keeper, because the calendar still shows its nights as free.
 func (c *checker) promisedToAnother(r *core.Room, b *core.Booking) {
-	if b.Held.Valid() {
-		return
-	}
-	for _, other := range r.Bookings {
-		waits := other.State == core.StateRequested && !other.Consent.IsZero()
-		if waits && other.ID != b.ID && other.Dates.Overlaps(b.Dates) {
-			c.add(Read, "The host has already accepted another request for this room, from "+other.Dates.String()+". "+
-				"Only one of them can be booked, so choose another room or other dates.")
-		}
+	placement := bookings.Placing(r, b, b.Dates)
+	placement.Now = core.InstantOf(c.Now())
+	if promised := placement.PromisedToOthers(); promised.Nights() > 0 {
+		c.add(Read, "The host has already accepted another request for this room, from "+promised.String()+". "+
+			"Only one of them can be booked, so choose another room or other dates.")
 	}
 }
 

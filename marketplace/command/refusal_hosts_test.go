@@ -108,7 +108,8 @@ var roomRefusals = refusals{
 	"Only the host can change this room": func(s *fixture.Refusal) {
 		s.No(s.Lead, rooms.ReconfirmRoom{Room: s.RoomID}).May(s.Founder, bookings.MoveRoom{Room: s.RoomID, To: core.RoomSuspended}).By(s.Host)
 	},
-	"Only the host can block these dates": func(s *fixture.Refusal) {
+	"only they can block dates": func(s *fixture.Refusal) {
+		s.Do(s.Host, fixture.AnswerOwnRequests)
 		away := rooms.BlockDates{Room: s.RoomID, Ranges: []core.Range{s.Stay(200, 7)}}
 		s.No(s.Founder, away).May(s.Founder, bookings.MoveRoom{Room: s.RoomID, To: core.RoomSuspended}).By(s.Host)
 	},
@@ -166,8 +167,9 @@ var roomRefusals = refusals{
 	"status is already “Live”": func(s *fixture.Refusal) {
 		s.No(s.Host, bookings.MoveRoom{Room: s.RoomID, To: core.RoomLive}).Final()
 	},
-	"cannot stop offering the": func(s *fixture.Refusal) {
-		way(s.No(s.Host, bookings.MoveRoom{Room: s.RoomID, To: core.RoomRetired}))
+	"Nobody can request this room, because": func(s *fixture.Refusal) {
+		s.Do(s.Host, bookings.MoveRoom{Room: s.RoomID, To: core.RoomRetired})
+		s.No(s.Founder, bookings.MoveRoom{Room: s.RoomID, To: core.RoomPaused}).Final()
 	},
 	"already has a host": func(s *fixture.Refusal) {
 		s.No(s.Join("Jo Marsh", "RTP", core.RoleHost), rooms.ClaimRoom{Room: s.RoomID})

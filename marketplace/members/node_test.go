@@ -27,8 +27,10 @@ func TestANodeKeepsToTheVolunteersNumber(t *testing.T) {
 	expect.Equal(t, w.Offer(offer).Keeper, node.ID)
 	first, second := lead.Ask(offer, lead.Arrival()), lead.Ask(offer, lead.Arrival())
 	node.Offline()
+	volunteer.Offline() // or the second yes would be refused
 	volunteer.Do(volunteers.AcceptPairing{Pairing: first})
 	lead.Do(volunteers.AcceptPairing{Pairing: second})
+	volunteer.Online()
 	node.Online()
 	profile, err := volunteers.VolunteerOf(lead.View(), volunteer.Person)
 	expect.NoError(t, err)

@@ -11,7 +11,7 @@ import (
 	"settle.example/settle/marketplace/pack"
 )
 
-func TestOnlyAConfirmationSaysHowToReachTheLead(t *testing.T) {
+func TestAnEmailSaysWhoToPhone(t *testing.T) {
 	n := newNode(t)
 	_, a := n.host("Sam")
 	first := edited(a, stage(notice.Confirmed))
@@ -27,7 +27,7 @@ func TestOnlyAConfirmationSaysHowToReachTheLead(t *testing.T) {
 	expect.Equal(t, strings.Count(body(first, second), "out of hours: The site manager, 01632 960150"), 1)
 	expect.Lacks(t, body(first), "maya@")
 	expect.Lacks(t, body(first), "900900")
-	expect.Lacks(t, body(a), "960150")
+	expect.Contains(t, body(a), "960150", "in a request")
 }
 
 func TestAConfirmationGivesTheLeadsWorkNumber(t *testing.T) {

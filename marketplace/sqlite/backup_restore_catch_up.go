@@ -3,7 +3,6 @@ package sqlite
 import (
 	"context"
 	"errors"
-	"slices"
 
 	"settle.example/settle/marketplace/core"
 )
@@ -21,8 +20,7 @@ func (a *asking) isCatchingUp(ctx context.Context) (bool, error) {
 	if wasRestored, err := hasYetToCatchUp(ctx, a); err != nil || !wasRestored {
 		return false, err
 	}
-	isAnother := func(full core.DeviceID) bool { return full != a.self }
-	return slices.ContainsFunc(a.owners().full, isAnother), nil
+	return a.hasOtherFull(ctx)
 }
 
 func hasYetToCatchUp(ctx context.Context, q querier) (bool, error) {

@@ -46,7 +46,7 @@ func TestAnAlteredBackupIsRefused(t *testing.T) {
 	flipped[len(whole)/2] ^= 1
 	for want, files := range map[string][][]byte{
 		"not a complete Settle backup": {flipped, whole[:len(whole)-1], whole[:len(whole)/2], whole[:40], whole[:5]},
-		"newer version":                {bytes.Replace(whole, []byte("backup 1"), []byte("backup 2"), 1)},
+		"newer version":                {bytes.Replace(whole, []byte("backup 1"), []byte("backup 3"), 1)},
 	} {
 		for _, file := range files {
 			expect.NoError(t, os.WriteFile(backup, file, 0o600))

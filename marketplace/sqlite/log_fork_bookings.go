@@ -14,7 +14,9 @@ import (
 // because ids and dates cannot be read back from JSON.
 const settingUndone = "fork.bookings"
 
-const undoneColumns = `b.id, r.id, b.arrival, coalesce(b.host, zeroblob(16)), b.lead, b.guest_org, b.host_org, b.starts, b.ends, b.state, b.asked_at`
+// undoneColumns count a yes that waits for the keeper as accepted, because its host is expecting the guest.
+const undoneColumns = `b.id, r.id, b.arrival, coalesce(b.host, zeroblob(16)), b.lead, b.guest_org, b.host_org, b.starts, b.ends,
+	iif(b.state = {booking: requested} AND b.consent_at > 0, {booking: accepted}, b.state), b.asked_at`
 
 func undoneFields(b *bookings.Snapshot) []any {
 	return []any{&b.ID, &b.Room, &b.Arrival, &b.Host, &b.Lead, &b.GuestOrg, &b.HostOrg, &b.Dates.From, &b.Dates.To, &b.State, &b.AskedAt}

@@ -462,7 +462,8 @@ func (n *answering) mayCome(ref core.Ref) (bool, error) {
 			ended = r.At
 		}
 	}
-	return ended.IsZero() || !n.isOnlyFull() && n.now < ended+lastEntriesTake, nil
+	isOnlyFull, err := n.isOnlyFull(n.ctx)
+	return ended.IsZero() || !isOnlyFull && n.now < ended+lastEntriesTake, err
 }
 
 func (n *answering) addReached() error {

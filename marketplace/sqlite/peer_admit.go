@@ -198,9 +198,27 @@ func (s *Store) AdmissionBy(ctx context.Context, invitation oplog.Place) (Admiss
 
 // IsOnlyFull reports whether this computer is full, and no other is. A key that has been replaced is no computer.
 func (s *Store) IsOnlyFull(ctx context.Context) (bool, error) {
-	return get(ctx, s.askEvenIfRemoved, func(a *asking) (bool, error) { return a.isOnlyFull(), nil })
+	return get(ctx, s.askEvenIfRemoved, func(a *asking) (bool, error) { return a.isOnlyFull(ctx) })
 }
 
-func (a *asking) isOnlyFull() bool {
-	return slices.Equal(a.owners().full, []core.DeviceID{a.self})
+func (a *asking) isOnlyFull(ctx context.Context) (bool, error) {
+	hasOther, err := a.hasOtherFull(ctx)
+	return !hasOther && slices.Contains(a.owners().full, a.self), err
+}
+
+func (a *asking) hasOtherFull(ctx context.Context) (bool, error) {
+	own, err := a.keysOfThisComputer(ctx)
+	return slices.ContainsFunc(a.owners().full, func(full core.DeviceID) bool { return !own[full] }), err
+}
+
+// keysOfThisComputer includes those that a restore replaced. After 2 restores, one of them may have no successor.
+func (a *asking) keysOfThisComputer(ctx context.Context) (map[core.DeviceID]bool, error) {
+	former, err := ownFormerKeys(ctx, a, a.sys, a.self)
+	keys := map[core.DeviceID]bool{a.self: true}
+	for _, k := range former {
+		if k.Lost {
+			keys[k.Device] = true
+		}
+	}
+	return keys, err
 }

@@ -30,7 +30,9 @@ func (s *Store) Landmarks(ctx context.Context) (marks computer.Landmarks, err er
 				delete(marks.News, a.self)
 			}
 		}
-		marks.IsOnlyFull = a.isOnlyFull()
+		if marks.IsOnlyFull, err = a.isOnlyFull(ctx); err != nil {
+			return err
+		}
 		if marks.WasRestored, err = hasYetToCatchUp(ctx, a); err != nil {
 			return err
 		}

@@ -197,8 +197,12 @@ func (a *asking) otherComputers(ctx context.Context, log int64) ([]computer.Comp
 	if err != nil {
 		return nil, err
 	}
+	replaced, err := a.keysOfThisComputer(ctx)
+	if err != nil {
+		return nil, err
+	}
 	versions, err := a.versionsSeen(ctx)
-	replaced, nodes := map[core.DeviceID]bool{}, map[core.DeviceID]bool{}
+	nodes := map[core.DeviceID]bool{}
 	for _, d := range a.sys.Devices {
 		if !d.Of.IsZero() {
 			replaced[d.Of] = true
@@ -209,7 +213,7 @@ func (a *asking) otherComputers(ctx context.Context, log int64) ([]computer.Comp
 	}
 	all := make([]computer.Computer, 0, len(a.sys.Devices))
 	for id, d := range a.sys.Devices {
-		if d.Revoked || replaced[id] || id == a.self {
+		if d.Revoked || replaced[id] {
 			continue
 		}
 		c, known := heard[id]

@@ -60,9 +60,9 @@ var notQueries = strings.Fields(`Abandon Addresses Admission AdmissionBy Admit A
 	NoteDelivered NoteReceipts NoteRemoved NoteSilent NoteVersion Owed OwnPhotos Part Proof Protection PutBlob PutPart
 	PutPhoto ReadRuns Rebuild RecentRemovals Recipients Recover RecoverFrom Redate Refused Reissue Renew RenewalDue Ripen Runs SaveAddresses SetPassphrase
 	SetSetting Setting SkipFlushes Standings Subscribe Used Vector Verify WrittenAgain FailedDuty Health Repair
-	AnswerFor FillList Holdings IsOnlyFull IsPartial Listed NoteList RecipientOf Revision TakeExcerpt
+	AnswerFor FillList HasDroppedRecords Holdings IsForNewcomer IsOnlyFull IsPartial Listed NoteList RecipientOf Revision TakeExcerpt
 	Decrypted DoUnguarded Dump Project NoteBackup NoteAhead BackupPlanChanged
-	BackUpUnencrypted CheckBackup Recovery LockRecovery UnlockRecovery ReleaseRecovery`)
+	BackUpUnencrypted CheckBackup Recovery LockRecovery UnlockRecovery ReleaseRecovery RenewRecovery NoteUntaken`)
 
 // aboutTheComputer are the queries that a removed computer still answers.
 var aboutTheComputer = strings.Fields("Audit ClockOff Computers Delivery IsRecoveryKept Me Members Nodes Organisations Reference")

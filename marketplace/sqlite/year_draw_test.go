@@ -73,6 +73,7 @@ var notDrawn = map[string]string{
 		listroom.addHost matching.afterMatch reply.SupportRequest waiting.Want match.AddHelper match.ConfirmHelper imports.AddVolunteer`,
 	"it writes nothing of its own": `demo.failed command.Preview intake.memberLists intake.inspection markettest.looking
 		markettest.deciding arrivals.RefuseExpired payment.CheckAndExport payment.ViewBooking`,
+	"it only changes who can open a backup":                     "computer.RenewRecovery computer.AnswerRenewal",
 	"it only records that something was read":                   "accesslog.MarkRead accesslog.Export intake.laterAnswers payment.List",
 	"the simulated year runs it, because it needs whole months": "payment.markPaid payment.markPayee payment.paidOutside",
 	"TestRentClerk runs it, because it needs whole months":      "payment.MarkNet",

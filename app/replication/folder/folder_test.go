@@ -2,6 +2,7 @@ package folder_test
 
 import (
 	"bytes"
+	"context"
 	"fmt"
 	"maps"
 	"os"
@@ -71,10 +72,22 @@ func must[T any](answer T, err error) T {
 	return answer
 }
 
-func (w *world) now() time.Time          { return markettest.Start.Add(time.Duration(w.elapsed.Load())) }
-func (w *world) wait(d time.Duration)    { w.elapsed.Add(int64(d)) }
-func (w *world) today() core.Date        { return core.DateOf(w.now()) }
-func (w *world) options() sqlite.Options { return sqlite.Options{Now: w.now} }
+func (w *world) now() time.Time       { return markettest.Start.Add(time.Duration(w.elapsed.Load())) }
+func (w *world) wait(d time.Duration) { w.elapsed.Add(int64(d)) }
+func (w *world) today() core.Date     { return core.DateOf(w.now()) }
+
+func (w *world) options() sqlite.Options {
+	return sqlite.Options{Now: w.now, BeforeRemoving: w.readBeforeRemoving}
+}
+
+// readBeforeRemoving is [replication.ReadBeforeRemoving] for a laptop's own copy of the folder.
+func (w *world) readBeforeRemoving(ctx context.Context, s *sqlite.Store) {
+	for _, c := range w.all {
+		if c.Store == s {
+			_, _ = c.shared.Read(ctx)
+		}
+	}
+}
 
 // newWorld returns a system whose coordinator uses the folder.
 func newWorld(t testing.TB) (*world, *laptop) {
@@ -467,19 +480,39 @@ func TestAHostCanJoinOnceAnyFullComputerHasHerInvitation(t *testing.T) {
 	expect.Equal(t, tom.rooms(), 1)
 }
 
-func TestJoiningWithoutRecords(t *testing.T) {
-	fullAndPartial(t, func(t *testing.T, roles core.Roles) {
-		w, sue, tom, hana := newScheme(t)
-		nora := w.join(sue.inviteBy(replication.InvitationFile{}, members.InvitePerson{Name: "Nora", Org: "RA2", Roles: roles})).use()
-		w.round(tom, hana, nora)
-		expect.Equal(t, nora.pass().Company(), computer.WaitsForInviter)
-		w.converge(w.all...)
-		room := nora.listRoom()
-		w.converge(w.all...)
-		booking := tom.request(room, 0)
-		w.converge(w.all...)
-		expect.Equal(t, nora.stateOf(booking), core.StateRequested)
-	})
+func TestAnyFullComputerLetsAJoinerIn(t *testing.T) {
+	w, sue, tom, hana := newScheme(t)
+	nora := w.join(sue.inviteBy(replication.InvitationFile{}, members.InvitePerson{Name: "Nora", Org: "RA2", Roles: leadAndHost})).use()
+	expect.Equal(t, nora.pass().Company(), computer.WaitsForInviter)
+	sue.pass() // she then goes on leave
+
+	w.converge(tom, hana, nora)
+	room := nora.listRoom()
+	w.converge(tom, hana, nora)
+	booking := tom.request(room, 0)
+	w.converge(tom, hana, nora)
+	expect.Equal(t, nora.stateOf(booking), core.StateRequested)
+}
+
+func TestANewHostListsARoomInHerFirstSitting(t *testing.T) {
+	w, sue, tom, hana := newScheme(t)
+	hanasRoom := hana.listRoom()
+	w.converge(w.all...)
+	tom.request(hanasRoom, 0)
+	w.converge(w.all...)
+
+	nora := w.join(sue.inviteBy(replication.InvitationFile{}, members.InvitePerson{Name: "Nora", Org: "RA2", Roles: core.RoleHost}))
+	expect.Equal(t, nora.guests()+nora.rooms(), 0, "records in the invitation")
+	room := nora.use().listRoom()
+	sue.pass() // she then goes on leave
+
+	w.converge(tom, nora)
+	booking := tom.request(room, 1)
+	w.converge(tom, nora)
+	expect.Equal(t, nora.stateOf(booking), core.StateRequested)
+
+	second := sue.inviteBy(replication.InvitationFile{}, members.InvitePerson{Person: hana.person()})
+	expect.Equal(t, second.HasRecords(), false, "an invitation for a host who has a guest")
 }
 
 func TestAnInvitationOnlyWorksOnce(t *testing.T) {

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"settle.example/settle/app/screen/firstrun"
+	"settle.example/settle/marketplace/computer"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/signup"
 )
@@ -50,7 +51,10 @@ func (b *backend) DiscardDemo(context.Context) error {
 	return b.err
 }
 
-func (b *backend) Restore(context.Context, firstrun.Restoring, func(done, total int)) (string, error) {
+func (b *backend) Restore(_ context.Context, given firstrun.Restoring, _ func(done, total int)) (string, error) {
+	if given.CheckOwner != nil {
+		return "", given.CheckOwner(computer.BackupOwner{Name: "Lee Other"})
+	}
 	return "You take part again.", b.err
 }
 

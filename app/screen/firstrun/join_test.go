@@ -182,5 +182,5 @@ func TestSomeoneWhoJoinsThroughAFolderIsToldWhatTheyWaitFor(t *testing.T) {
 	page.Show(firstrun.Joining{AskedFolder: "Surrey rooms"})
 	uitest.Wants(t, w.Content(), "Choose the shared folder called “Surrey rooms”")
 	page.Show(firstrun.Joining{Folder: "Surrey rooms"})
-	uitest.Wants(t, w.Content(), "once the person who invited you opens Settle", "Choose another folder")
+	uitest.Wants(t, w.Content(), "when a recruitment lead or coordinator next opens Settle", "Choose another folder")
 }

@@ -26,6 +26,20 @@ func TestARestoreThatNeedsThePassphraseAsksAndGoesOn(t *testing.T) {
 	}
 }
 
+func TestARestoreWithTheRecoveryFileAsksWhoseBackupItIs(t *testing.T) {
+	w := start(t, &backend{})
+	press(t, w, "Restore a backup")
+	for _, label := range []string{"Backup file", "Recovery file"} {
+		uitest.Find(w.Content(), func(f *xwidget.Field) bool { return f.Label == label }).Control.(*xwidget.TextField).SetText("/file")
+	}
+	press(t, w, "Restore")
+	uitest.Wants(t, w.Content(), "Is this your backup?", "Lee Other")
+	press(t, w, "Choose another backup")
+	press(t, w, "Restore")
+	press(t, w, "Yes, restore it")
+	uitest.Wants(t, w.Content(), "Your data has been restored")
+}
+
 func TestARestoreThatFailsKeepsItsForm(t *testing.T) {
 	b := &backend{err: core.Errorf(core.Invalid, "Check line 3 for a typing mistake.")}
 	w := start(t, b)

@@ -19,10 +19,19 @@ func TestAPickupIsShownOnceAndNeverAsNoTasks(t *testing.T) {
 	skipFirstSteps(t, driver)
 	ada := s.Guest("Ada", 9)
 	s.Do(s.Founder, arrivals.EditPersonal{Arrival: ada, Edit: func(p *core.Personal) { p.Flight = "BA74" }})
-	s.Match(s.Offer(driver.Person, core.OfferPickup), ada)
-	s.ChangeGuest(ada, func(f *core.ArrivalFacts) { f.At += 5 * 3600 })
+	pickup := s.Match(s.Offer(driver.Person, core.OfferPickup), ada)
+	var lands core.Instant
+	s.ChangeGuest(ada, func(f *core.ArrivalFacts) {
+		f.At += 5 * 3600
+		lands = f.At
+	})
 	w := open(s, driver)
-	w.wantsInOrder("Coming up", "You are due to meet Ada", "The landing has changed", "BA74")
+	w.wantsInOrder("Today", "You are due to meet Ada", "The landing has changed", "BA74") // it needs his answer
+	w.lacks("Coming up")
+
+	s.Do(driver, volunteers.StillGo{Pairing: pickup, Lands: lands, Airport: "LHR"})
+	w = open(s, driver)
+	w.wantsInOrder("Coming up", "You are due to meet Ada", "BA74")
 	w.lacks("no tasks")
 
 	s.Now = s.Now.AddDate(0, 0, 8)

@@ -50,14 +50,14 @@ func TestWithdrawingAsksAboutEachGuest(t *testing.T) {
 	expect.Equal(t, d.Routes[0].GetID("arrival"), maria)
 }
 
-func TestAHostWhoKeepsAGuestOnlyPauses(t *testing.T) {
+func TestAHostWhoKeepsAGuestStillStops(t *testing.T) {
 	s, room := ruthsRoom(t, true)
 	booking := s.Book(room, s.Guest("Maria", 10), 10)
 	d := askToStop(s, s.AnswersFor(room), room)
 	uitest.Choose(t, d, "Yes")
 	uitest.Answer(t, d, stopOffering)
 	expect.Equal(t, s.Booking(booking).State, core.StateConfirmed)
-	expect.Equal(t, s.Listing(room).State, core.RoomPaused)
+	expect.Equal(t, s.Listing(room).State, core.RoomRetired)
 }
 
 func TestPausingKeepsGuestsUnlessToldOtherwise(t *testing.T) {
@@ -105,7 +105,7 @@ func TestAGuestWhoLivesThereGetsANewLeavingDate(t *testing.T) {
 			expect.Equal(t, b.State, core.StateArrived)
 			expect.Equal(t, b.HasChange, hostHasComputer)
 			expect.Equal(t, b.Dates.To == s.Today()+3, !hostHasComputer)
-			expect.Equal(t, s.Listing(room).State, core.RoomPaused)
+			expect.Equal(t, s.Listing(room).State, core.RoomRetired)
 		})
 	}
 }

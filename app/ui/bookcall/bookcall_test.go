@@ -272,7 +272,7 @@ func TestRequestsHasTheSameCall(t *testing.T) {
 	expect.Equal(t, o.callAbout(booking) == nil, true)
 }
 
-func TestAYesThatWaitsIsWarnedOfBeforeTheNext(t *testing.T) {
+func TestAYesThatWaitsStopsTheNext(t *testing.T) {
 	o := newOffice(t)
 	o.open()
 	uitest.Lacks(t, o.dialog().Content, "will wait")
@@ -284,11 +284,11 @@ func TestAYesThatWaitsIsWarnedOfBeforeTheNext(t *testing.T) {
 	}).Began[0]
 	o.open()
 	o.wants("the booking will wait")
-	uitest.Lacks(t, o.dialog().Content, "already accepted")
+	uitest.Lacks(t, o.dialog().Content, "already been promised")
 	o.press(bookcall.SaidYes)
 	o.stay.Arrival = dev
 	o.open()
-	o.wants("already accepted another request")
+	o.wants("already been promised to another guest")
 }
 
 func TestAYesThatWaitsForTheHostsComputerIsUnderWaiting(t *testing.T) {

@@ -317,13 +317,14 @@ func TestNobodyIsWornOut(t *testing.T) {
 			offer, asha, kofi := w.offers(core.OfferBuddy, 1, "Ann")[0], w.lead.Arrival(), w.lead.Arrival()
 			laptop := w.helpers["Ann"].Second()
 			w.helpers["Ann"].Offline()
-			for _, arrival := range []core.ID{asha, kofi} {
-				laptop.Do(volunteers.AcceptPairing{Pairing: w.lead.Ask(offer, arrival)})
-			}
+			first, second := w.lead.Ask(offer, asha), w.lead.Ask(offer, kofi)
+			laptop.Do(volunteers.AcceptPairing{Pairing: first})
+			_, err := laptop.Try(volunteers.AcceptPairing{Pairing: second})
+			expect.Contains(w.t, core.Sentence(err), "more people than your offer allows")
 			w.expectPairings(asha, "Ann asked")
 			w.helpers["Ann"].Online()
 			w.expectPairings(asha, "Ann accepted")
-			w.expectPairings(kofi, "Ann declined")
+			w.expectPairings(kofi, "Ann asked")
 		},
 		"another trust's lead cannot lift a limit": func(w *world) {
 			w.offers(core.OfferBuddy, 1, "Ann")

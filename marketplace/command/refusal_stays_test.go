@@ -512,6 +512,23 @@ var undoRefusals = refusals{
 		next := s.Lead.Booked(s.Host, s.RoomID, s.OtherArrival, s.Stay(5, 7))
 		s.No(s.Lead, bookings.UndoDeparture{Booking: s.BookingID}).Do(s.Lead, bookings.CancelBooking{Booking: next}).Again()
 	},
+	"already been promised to another guest": func(s *fixture.Refusal) {
+		first := s.Requested()
+		second := s.Lead.Do(bookings.RequestBooking{Room: s.RoomID, Arrivals: []core.ID{s.Lead.Arrival()}, Dates: s.Stay(5, 7)}).Began[0]
+		hostsLead := s.HostsLead()
+		s.Host.Offline()
+		s.Do(hostsLead, bookings.AcceptBooking{Booking: first})
+		s.No(hostsLead, bookings.AcceptBooking{Booking: second}).May(hostsLead, bookings.DeclineBooking{Booking: second})
+	},
+	"since your backup was made": func(s *fixture.Refusal) {
+		booking := s.Requested()
+		s.Do(s.Host, bookings.AcceptBooking{Booking: booking})
+		s.AdvanceTo(s.Booking(booking).ConfirmBy.Date() + 1)
+		s.Host.IsCatchingUp = true
+		s.No(s.Host, bookings.ReleaseBooking{Booking: booking})
+		s.Host.IsCatchingUp = false
+		s.Again()
+	},
 	"Another guest may still need this room": func(s *fixture.Refusal) {
 		s.StayFor(10).Then(s.Lead, bookings.MarkLeft{Booking: s.BookingID})
 		s.Host.Offline()

@@ -12,6 +12,8 @@ type Device struct {
 	ID     core.DeviceID
 	Person core.ID
 
+	IsCatchingUp bool // as if it had just been restored from a backup
+
 	world *World
 	alone *replica      // its own view while offline
 	kept  []*core.Entry // what it wrote while offline

@@ -114,8 +114,8 @@ func (x memoryIndex) Searching() ([]core.ID, error) {
 
 func (memoryIndex) IsPartial() bool { return false }
 
-// IsCatchingUp is false, because these computers have no backups.
-func (memoryIndex) IsCatchingUp() bool { return false }
+// IsCatchingUp is only true if a test says so, because these computers have no backups.
+func (x memoryIndex) IsCatchingUp() bool { return x.d.IsCatchingUp }
 
 func (memoryIndex) Reference() (*assets.Reference, error) { return assets.Builtin() }
 

@@ -45,7 +45,7 @@ func PauseForHost(v command.View, r *core.Room, isUndone bool) ([]core.Draft, er
 		return nil, err
 	}
 	if !isUndone && r.State != core.RoomLive {
-		return nil, core.Errorf(core.Refused, "Nobody can request this room, because its status is “%s”.", r.State.Label())
+		return nil, core.Errorf(core.Refused, "You do not need to do anything. Nobody can request this room, because its status is “%s”.", r.State.Label())
 	}
 	return []core.Draft{{Fact: &core.RoomWithheld{Room: r.ID, Undone: isUndone}}}, nil
 }

@@ -12,16 +12,20 @@ import (
 // readUnheard finds what was said on this computer by or for a host or volunteer, and how far that has got towards the
 // guest's lead. The lead's own computer cannot know that it is missing anything.
 func (a *asking) readUnheard(ctx context.Context, rows *today.Rows) error {
-	if s := rows.Delivery; s.Since.IsZero() || !s.HasUnconfirmed() {
+	s := rows.Delivery
+	if !s.HasUnconfirmed() {
 		return nil
 	}
-	if err := a.readCancellations(ctx, rows); err != nil || !a.partial {
+	if err := a.readCancellations(ctx, rows); err != nil || !s.IsPartial {
 		return err
 	}
 	return a.readOwnAnswers(ctx, rows)
 }
 
 func (a *asking) readCancellations(ctx context.Context, rows *today.Rows) error {
+	if rows.Delivery.Since.IsZero() { // without receipts, everything is assumed to arrive
+		return nil
+	}
 	ended, err := collect(ctx, a, `SELECT id, ended_at FROM booking WHERE state = {booking: cancelled} AND ended_by = {side: host}
 			AND starts >= ?1 - 1
 		UNION ALL SELECT id, stopped_at FROM pairing WHERE stopped_at > 0 AND stopped_at <= ?2 + 86400 AND at > ?2 - 86400`,
@@ -42,26 +46,32 @@ func (a *asking) readCancellations(ctx context.Context, rows *today.Rows) error 
 	return nil
 }
 
-// readOwnAnswers reads the user's recent entries, the latest first, so that each booking or match gets its last word.
+// readOwnAnswers reads the user's entries, the latest first, so that each booking or match gets its last word. An entry
+// that a full computer holds may still not have reached the lead, so recent ones are read too.
 func (a *asking) readOwnAnswers(ctx context.Context, rows *today.Rows) error {
 	log, err := deviceNumber(ctx, a, a.self)
 	if err != nil {
 		return err
 	}
-	recent, err := entriesWhere(ctx, a.querier, "id BETWEEN ? AND ? AND outcome = {outcome: applied} AND (clock >> 16) / 1000 > ?",
-		rowID(log, 1), rowID(log, maxSeq), a.now-today.NewsDays*day)
+	recently := a.now - today.NewsDays*day
+	own, err := entriesWhere(ctx, a.querier, `id BETWEEN :first AND :last AND outcome = {outcome: applied}
+		AND (id > :copied OR (clock >> 16) / 1000 > :recently)`,
+		rowID(log, 1), rowID(log, maxSeq), rowID(log, rows.Delivery.Copied), recently)
 	if err != nil {
 		return err
 	}
 
-	for _, stored := range slices.Backward(recent) {
+	for _, stored := range slices.Backward(own) {
 		e := stored.entry
 		said, about := today.SaidIn(e.Fact)
 		u := today.Unheard{Said: said, At: e.Clock.Instant()}
+		isOnlyHere := e.Ref.Seq > rows.Delivery.Copied
 		switch {
-		case said == today.SaidReport && e.Ref.Seq > rows.Delivery.Copied:
+		case said == today.SaidReport && isOnlyHere:
 			rows.UnheardReport = u.At
-		case !about.IsZero():
+		case said == today.SaidOffer && isOnlyHere:
+			rows.UnheardOffer = u.At
+		case !about.IsZero() && u.At > recently:
 			err = a.addUnheard(ctx, about, u, []core.Ref{e.Ref}, rows)
 		}
 		if err != nil {

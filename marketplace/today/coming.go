@@ -144,7 +144,7 @@ func (r *reader) listComing() (all []Coming, later int) {
 func (r *reader) wordPlan(p coming.Plan, t task) Coming {
 	p.Guests = slices.Clone(p.Guests)
 	r.DescribePlan(&p)
-	c := Coming{Task: command.Task{Kind: t.kind, About: p.ID, Due: t.due}, Close: t.urgent, Changes: p.Changes(), Lines: p.Lines()}
+	c := Coming{Task: command.Task{Kind: t.kind, About: p.ID, Due: t.due}, Close: p.IsClose(r.now), Changes: p.Changes(), Lines: p.Lines()}
 	first := p.FirstToCome()
 	names, when, verb := first.Names(), p.When(r.today), "is"
 	if len(first.Guests) > 1 {

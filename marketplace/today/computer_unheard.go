@@ -21,6 +21,7 @@ const (
 	SaidLeft
 	SaidMessage
 	SaidReport
+	SaidOffer
 )
 
 // SaidIn returns what an entry says, and the booking, change or match that it is about. Both are zero for any other entry.
@@ -54,6 +55,8 @@ func SaidIn(fact core.Fact) (Said, core.ID) {
 		if f.Event == core.NoteConsent {
 			return SaidYes, f.Pairing
 		}
+	case *core.RoomListed, *core.OfferMade, *core.OfferMadeV2:
+		return SaidOffer, core.ID{}
 	case *core.LeadsNoted:
 		if f.Topic == core.NoteIncident && len(f.Readers) > 0 {
 			return SaidReport, core.ID{}
@@ -130,6 +133,21 @@ func (r *reader) findUnheard() {
 		})
 	}
 	r.findUnheardReport()
+	r.findUnheardOffer()
+}
+
+// findUnheardOffer is also the only news for someone whose invitation was withdrawn, because no computer answers them.
+func (r *reader) findUnheardOffer() {
+	made := r.rows.UnheardOffer
+	if made.IsZero() || r.now < computer.WorkingDayAfter(made) {
+		return
+	}
+	whoToPhone, _ := notice.WhoToPhone(r.View()) // the Source keeps the error
+	r.addWorded(task{kind: TaskPassOnCancellation}, text{
+		title: "Your offer may not have reached a lead yet",
+		detail: sentences("No other computer has confirmed that it has received what you offered on "+made.Date().Long()+".",
+			"If you have just joined, check that your invitation has not been withdrawn.", whoToPhone),
+	})
 }
 
 // findUnheardReport names no lead, because the report may be about one.

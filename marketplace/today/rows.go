@@ -122,6 +122,7 @@ type Rows struct {
 	UnheardStops  []UnheardStop
 	Unheard       []Unheard
 	UnheardReport core.Instant // when the user made their oldest report that no full computer holds
+	UnheardOffer  core.Instant // and their oldest such room or offer of help
 	Uncopied      Uncopied
 }
 

@@ -4,10 +4,12 @@ import (
 	"testing"
 	"time"
 
+	"settle.example/settle/app/replication"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/amend"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/rooms"
 )
 
@@ -123,6 +125,18 @@ func TestAHostIsToldToPhoneIfTheLeadLacksHerYes(t *testing.T) {
 	expect.Contains(t, hana.tasks("pass_on_cancellation"), "Tell Sue that you have accepted")
 	w.rest(w.all...)
 	expect.Equal(t, hana.tasks("pass_on_cancellation"), "", "once she has it")
+}
+
+func TestAHostWhoseInvitationWasWithdrawnIsToldThatNobodyHasHerOffer(t *testing.T) {
+	w, sue := newWorld(t)
+	invitation := sue.inviteBy(replication.InvitationFile{}, members.InvitePerson{Name: "Hana", Org: "RA2", Roles: core.RoleHost})
+	sue.do(members.WithdrawInvitation{Invitation: core.Ref{Device: sue.Device(), Seq: invitation.Seq}})
+	hana := w.join(invitation).use()
+	hana.listRoom()
+	w.wait(4 * day)
+	w.round(hana, sue, hana)
+	expect.Equal(t, sue.rooms(), 0)
+	expect.Contains(t, hana.tasks("pass_on_cancellation"), "Your offer may not have reached a lead")
 }
 
 func TestALeadHearsThatAHostHasStopped(t *testing.T) {

@@ -301,8 +301,8 @@ func TestACardOnHomeKeepsTheWarningsOfTheTasksThatItCovers(t *testing.T) {
 	expect.NoError(t, err)
 	add(page)
 	plan := agenda.Coming[0]
-	uitest.Wants(t, page.Urgent[0], append(plan.Changes, "Gatwick", "Stop helping")...)
-	expect.Equal(t, strings.Count(uitest.Painted(page.Urgent[0]), "The landing has changed"), 1, uitest.Said(page.Urgent[0]))
+	uitest.Wants(t, page.Tasks[0], append(plan.Changes, "Gatwick", "Stop helping")...)
+	expect.Equal(t, strings.Count(uitest.Painted(page.Tasks[0]), "The landing has changed"), 1, uitest.Said(page.Tasks[0]))
 	uitest.Wants(t, page.Requests[0], "This is a new time for the pickup that was agreed for 17 January 2027, 10:00.")
 	expect.Equal(t, page.Covers(plan.Task), true)
 	expect.Equal(t, page.Covers(command.Task{Kind: command.TaskAnswerPairing, About: asked}), true)

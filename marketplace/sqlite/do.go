@@ -11,6 +11,7 @@ import (
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/members/leaver"
 	"settle.example/settle/marketplace/privacy/visibility"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/sync/identity"
@@ -21,7 +22,7 @@ import (
 // refusals, it fails with NotAMember if this device may not write, and with Unavailable if the disk or the clock
 // prevents it.
 func (s *Store) Do(ctx context.Context, c command.Command) (command.Receipt, error) {
-	if s.beforeRemoving != nil && members.IsRemoval(c) {
+	if s.beforeRemoving != nil && leaver.IsRemoval(c) {
 		s.beforeRemoving(ctx, s)
 	}
 	return s.do(ctx, c, func(*tx, command.Receipt) error { return nil })

@@ -10,6 +10,7 @@ import (
 	"slices"
 	"strings"
 
+	"settle.example/settle/marketplace/computer"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite/db"
 	"settle.example/settle/sync/excerpt"
@@ -45,7 +46,7 @@ func OwnEntries(ctx context.Context, s *Store) (held []OwnEntry, err error) {
 }
 
 // Partial copies a host's store that still has whole logs into an empty folder. The copy then takes the answer of a source
-// that holds the same.
+// that holds the same, and both get its receipt.
 func Partial(ctx context.Context, s *Store, dir string) (*Store, error) {
 	heads, err := s.Heads(ctx)
 	if err != nil {
@@ -74,6 +75,13 @@ func Partial(ctx context.Context, s *Store, dir string) (*Store, error) {
 	own, err := Open(ctx, dir, Options{Now: s.now})
 	if err == nil {
 		_, err = own.TakeExcerpt(ctx, answer.Excerpt)
+	}
+	if err != nil {
+		return own, err
+	}
+	receipt := map[oplog.DeviceID][]oplog.Held{answer.Excerpt.From: heads}
+	for _, store := range []*Store{s, own} {
+		err = errors.Join(err, store.NoteReceipts(ctx, computer.ByNetwork, s.now(), receipt))
 	}
 	return own, err
 }

@@ -188,7 +188,9 @@ func (a *asking) describePassenger(ctx context.Context, p *coming.Plan, g *comin
 	if g.People = details.Party; p.State == coming.Confirmed {
 		g.Email, g.ContactBy = row.Email, details.ContactBy
 	}
-	p.Going, err = a.destination(ctx, g.Pairing, g.Arrival)
+	if p.Help == core.OfferPickup {
+		p.Going, err = a.destination(ctx, g.Pairing, g.Arrival)
+	}
 	return cmp.Or(src.err, err)
 }
 

@@ -39,7 +39,7 @@ type Options struct {
 	FirstSettings map[string]string
 	// Folder is this computer's folder for application data. Messages suggest it when a folder is unsuitable.
 	Folder string
-	// BeforeRemoving may be nil. It runs before a [members.Removal] is decided, to take in what that member had shared.
+	// BeforeRemoving may be nil. It runs before a removal is decided, to take in what that member had shared.
 	BeforeRemoving func(ctx context.Context, s *Store)
 	// RefuseReal, if not nil, is the error with which Open, Join and Restore refuse a system that is no rehearsal,
 	// before they write any entry. It keeps a set time away from real data.

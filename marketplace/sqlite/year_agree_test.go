@@ -92,6 +92,9 @@ func (w *week) mayBeReplaced(b weekStay, g *weekGuest) bool {
 	others := append(outsideBeds(g), core.Range{To: w.nightsOf(g).From})
 	for _, other := range where(w.staysOf(g), func(x weekStay) bool { return x != b && isFirm(x) && w.isUsable(x) }) {
 		others = append(others, other.Dates)
+		if movedOn := other.State == core.StateArrived && other.ArrivedOn > b.ArrivedOn; movedOn {
+			others = append(others, core.Range{To: other.ArrivedOn})
+		}
 	}
 	return len(b.Dates.Without(others...)) == 0
 }

@@ -207,6 +207,3 @@ func (d *desk) canTakeOver(w *work, successor core.ID) bool {
 	}
 	return d.canLead(successor, w.person.Org)
 }
-
-// EndsAccess implements [members.Removal].
-func (Leave) EndsAccess() {}

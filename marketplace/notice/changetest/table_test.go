@@ -134,7 +134,7 @@ var roomChanges = []row{
 		return rooms.SetInstantRules{Room: s.listing, RoomRules: core.RoomRules{On: true}}
 	})),
 	change("the listing is paused", "l l . . | . . | . . .", moveRoom(host, core.RoomPaused)),
-	change("the listing is retired", "Lh - - - | . . | . . .", moveRoom(host, core.RoomRetired)),
+	change("the listing is retired", "Lht Lht Lht Lht | . . | . . .", moveRoom(host, core.RoomRetired)),
 	change("the listing is suspended", "Lht Lht Lht# Lht# | . . | . . .", moveRoom(coordinator, core.RoomSuspended)),
 	change("a suspension is lifted", harmless, moveRoom(coordinator, core.RoomSuspended), moveRoom(coordinator, core.RoomLive)),
 	change("the listing is confirmed", harmless,
@@ -321,5 +321,5 @@ var noRow = map[string]string{
 		region.SetArea region.AddEmployer region.ConfirmAreas nights.FixBlocks region.SaveWorkplace rentcap.Proposal rentcap.Shortfall
 		rentcap.CapHomesOnly`,
 	"it is about the network": `members.NameNode members.WithdrawInvitation members.ChooseInvitee amend.WriteAgain members.PlaceNode
-		sqlite.noteCall sqlite.findings safety.ConfirmComputers`,
+		sqlite.noteCall sqlite.findings safety.ConfirmComputers computer.RenewRecovery computer.AnswerRenewal`,
 }

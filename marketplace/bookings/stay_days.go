@@ -100,7 +100,7 @@ func (b BookingRow) DueOn() core.Date { return max(b.Dates.From, b.MovesIn) }
 // VariedAt returns the time of a booking's last step, if its nights or rent may not be those that were first agreed.
 func VariedAt(b *core.Booking) core.Instant {
 	isAsBooked := cmp.Or(b.ArrivedOn, b.Dates.From) == b.Dates.From && cmp.Or(b.LeftOn, b.Dates.To) == b.Dates.To
-	wasRecordedAgain := b.Noted != nil || b.ArrivalWasUndone() || b.EndWasUndone()
+	wasRecordedAgain := b.Noted != nil || b.ArrivalWasUndone() || b.ArrivalWasReplaced() || b.EndWasUndone()
 	if isAsBooked && len(b.Changes) == 0 && b.GuestsChanged.At.IsZero() && !wasRecordedAgain || b.ConfirmedAt.IsZero() {
 		return 0
 	}

@@ -518,3 +518,6 @@ func (b *Booking) RentsBefore(week Pence, on Date) []EarlierRent {
 
 // notedStep is the prefix of the history text for a [StayNoted].
 const notedStep = "noted that the guest "
+
+// arrivalStep is the prefix for a [BookingArrivedOn].
+const arrivalStep = "marked the arrival on "

@@ -3,6 +3,7 @@ package core
 import (
 	"cmp"
 	"slices"
+	"strings"
 )
 
 // ArrivalOverdue reports whether the booking is confirmed and its first night has passed, but no arrival is recorded.
@@ -150,6 +151,12 @@ func (b *Booking) NotReopened(now Instant) string {
 
 // ArrivalWasUndone reports whether an arrival was recorded and then taken back, even if it has been recorded again.
 func (b *Booking) ArrivalWasUndone() bool { return !b.Undo.came.IsZero() }
+
+// ArrivalWasReplaced reports whether the arrival has been recorded with 2 different dates.
+func (b *Booking) ArrivalWasReplaced() bool {
+	latest := arrivalStep + b.ArrivedOn.Long()
+	return slices.ContainsFunc(b.Trail, func(s Step) bool { return strings.HasPrefix(s.What, arrivalStep) && s.What != latest })
+}
 
 // EndWasUndone reports whether a departure, move or no-show was recorded and then taken back.
 func (b *Booking) EndWasUndone() bool { return !b.Undo.Step.At.IsZero() && !b.ArrivalWasUndone() }

@@ -246,7 +246,7 @@ func (b *Booking) arrive(e *Entry, a Actor, on Date) string {
 		return "early"
 	}
 	b.State, b.ArrivedOn = StateArrived, on
-	b.step(e, a.Person, "marked the arrival on "+on.Long())
+	b.step(e, a.Person, arrivalStep+on.Long())
 	return ""
 }
 

@@ -23,8 +23,9 @@ import (
 // sameOnBoth returns what a full store and its partial copy both say.
 func sameOnBoth(t *testing.T, s *sqlite.Store, read func(*sqlite.Store) string) string {
 	t.Helper()
+	own := partialOf(t, s)
 	full := read(s)
-	expect.Equal(t, read(partialOf(t, s)), full)
+	expect.Equal(t, read(own), full)
 	return full
 }
 

@@ -207,7 +207,7 @@ func (w *week) checkOwnCopies() {
 			w.saved["answers compared"]++
 			compare(want.query, reflect.ValueOf(want.value), reflect.ValueOf(got[i].value), func(path string, full, partial any) {
 				countsOwnRequests := c.wasStaff && strings.HasSuffix(path, ".StayingNow") // for other people's rooms
-				if w.keepsLandingAsAsked(c, full, partial) {
+				if w.keepsLandingAsAsked(c, full, partial) || c.stopped && differOnlyInDriver(full, partial) {
 					return
 				}
 				if !mayDiffer.MatchString(path) && !(c.stopped && heldBack.MatchString(path)) && !countsOwnRequests {
@@ -217,6 +217,13 @@ func (w *week) checkOwnCopies() {
 		}
 		remove()
 	}
+}
+
+// driverLine matches the sentence of a task that gives a pickup, which is held back from a host who is stopped.
+var driverLine = regexp.MustCompile(`Driver: [^.]*\.`)
+
+func differOnlyInDriver(full, partial any) bool {
+	return driverLine.ReplaceAllString(fmt.Sprint(full), "") == driverLine.ReplaceAllString(fmt.Sprint(partial), "")
 }
 
 // unnamedGuest matches how a host who has not accepted is told who a request is for.

@@ -58,6 +58,12 @@ var differences = map[string]func(*storetest.Mailing){
 		wantEmail(p, "Your total rent has changed", "£364, instead of £392", "Trust pays: £364")
 		wantSilence(p)
 	},
+	"so is a host whose guest turns out to have come on the day": func(p *storetest.Mailing) {
+		arriveLate(p)
+		wantEmail(p, "£364")
+		p.Do(p.Lead, bookings.MarkArrived{Booking: p.Booking, On: p.Dates.From})
+		wantEmail(p, "Your total rent has changed", "£392, instead of £364")
+	},
 	"an email that bounces becomes a call, which is not urgent": func(p *storetest.Mailing) {
 		arriveLate(p)
 		wantEmail(p, "£364")

@@ -1,7 +1,6 @@
 package computer
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -117,18 +116,27 @@ func (s Standing) Reached() string {
 	if all == 0 || !s.Route.UsesFiles() {
 		return ""
 	}
-	said := fmt.Sprintf("Your changes have reached %d of %s.", reached, plural.Of(all, "computer"))
-	if s.IsPartial { // Home says if a lead lacks anything that matters
-		said = ""
+	if s.IsPartial {
+		return s.ownChangesReached()
 	}
+	said := fmt.Sprintf("Your changes have reached %d of %s.", reached, plural.Of(all, "computer"))
 	if heard.IsZero() {
-		return cmp.Or(said, "No news from a colleague yet.")
+		return said
 	}
 	layout := "at 15:04."
 	if heard.Date() != s.Now.Date() {
 		layout = "on 2 January."
 	}
-	return strings.TrimSpace(said + " Last heard from a colleague " + heard.Time().In(core.London).Format(layout))
+	return said + " Last heard from a colleague " + heard.Time().In(core.London).Format(layout)
+}
+
+// ownChangesReached is for a host or volunteer, who is not told when a colleague was at work. Home says if a particular
+// lead lacks anything that matters.
+func (s Standing) ownChangesReached() string {
+	if s.Copied < s.Latest {
+		return "Your latest changes have not reached a colleague yet."
+	}
+	return "Your changes have reached a colleague."
 }
 
 // UntilFileReturns explains why saving a transfer file does not lower the count of unshared changes.

@@ -199,6 +199,7 @@ func (c *connection) sharing(ctx context.Context, st replication.Status) (ui.Sha
 		standing.Route = computer.ByNetwork
 	}
 	now.Route, now.FolderProblem = standing.Route, standing.FolderProblem
+	now.IsCatchingUp = standing.IsCatchingUp
 	now.Reached, now.Stale = standing.Reached(), standing.Warning()
 	now.Fault, now.Advice = standing.Fault(), standing.Advice()
 	for _, p := range st.Peers {

@@ -26,6 +26,8 @@ type Sharing struct {
 	At      time.Time
 	Clock   computer.ClockOff
 
+	IsCatchingUp bool // after a restore
+
 	Route         computer.Route
 	Reached       string // the status, if this computer shares by folder or by hand
 	FolderProblem string

@@ -63,6 +63,8 @@ func TestANewRecoveryFileReplacesALostComputer(t *testing.T) {
 	expect.NoError(t, err)
 	expect.Equal(t, storetest.Must(restored.Arrivals(t.Context(), guests.ArrivalFilter{}))[0].Name, "Ada Obi")
 
+	storetest.Exchange(t, restored, r.lead)
+	expect.NoError(t, restored.CaughtUp(t.Context()))
 	removal := tasksOf(t, restored, "remove_old_computer")
 	expect.Len(t, removal, 1)
 	storetest.Do(t, restored, removal[0].Ways()[0].Do)

@@ -75,16 +75,27 @@ func (r *reader) findBackupTasks() {
 	}
 	r.findNewRecoveryFile()
 	for _, key := range u.OldKeys {
-		r.addWorded(task{kind: taskRemoveOld, about: r.me.Person}, text{
-			title: "Remove your old computer if you no longer use it",
-			detail: "You restored the backup of " + r.nameOf(r.me.Person) + " from computer " + shortID(key) + ", which still has access. " +
-				"If that is not you, do not remove it, and restore your own backup instead. " +
-				"If you share with colleagues, get their latest changes first. " +
-				"If someone else may have used that computer, remove it in People instead, and enter the date it was lost.",
-			ways: []command.Way{{Label: "Remove old computer", Do: members.RevokeDevice{Device: key}}},
-		})
+		r.addWorded(task{kind: taskRemoveOld, about: r.me.Person}, r.removeOldText(key))
 	}
 	r.findUncopiedWork()
+}
+
+// removeOldText has no button until this computer has caught up, because it cannot read the old one's shared files.
+func (r *reader) removeOldText(old core.DeviceID) text {
+	restored := "You restored the backup of " + r.nameOf(r.me.Person) + " from computer " + shortID(old) + ", which still has access. " +
+		"If that is not you, do not remove it, and restore your own backup instead."
+	if r.rows.Delivery.IsCatchingUp {
+		return text{
+			title: "Remove your old computer once this one is up to date",
+			detail: sentences(restored, "If you remove it now, you could lose its latest work.",
+				"If someone else may have it, ask a registrar to remove it from their own computer straight away."),
+		}
+	}
+	return text{
+		title:  "Remove your old computer if you no longer use it",
+		detail: sentences(restored, "If someone else may have used that computer, remove it in People instead, and enter the date it was lost."),
+		ways:   []command.Way{{Label: "Remove old computer", Do: members.RevokeDevice{Device: old}}},
+	}
 }
 
 // findNewRecoveryFile asks everyone whose backups it could open, and tells everyone who oversees the registrars.

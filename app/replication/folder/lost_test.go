@@ -172,3 +172,43 @@ func TestAHostWhoJoinedAfterTheBackupCanBeInvitedAgain(t *testing.T) {
 	}
 	expect.Equal(t, sue.rooms(), 1)
 }
+
+func TestFollowingHomeAfterARestoreLosesNothingThatWasInTheFolder(t *testing.T) {
+	w, sue, tom, _ := newScheme(t)
+	backup := tom.backUp()
+	tom.addGuest()
+	tom.pass()
+
+	expect.NoError(t, tom.Close())
+	onNewComputer := sqlite.Restoring{Recovery: filepath.Join(sue.Dir(), sqlite.RecoveryName), Options: w.options()}
+	store, _, err := sqlite.Restore(t.Context(), backup, t.TempDir(), onNewComputer)
+	expect.NoError(t, err)
+	tom.attach(store)
+
+	for range 3 {
+		tom.removeOldComputerIfOffered()
+		tom.sync()
+		sue.sync()
+	}
+	expect.Equal(t, tom.guests(), 1)
+	expect.Equal(t, tom.tasks("remove_old_computer"), "")
+}
+
+func (c *laptop) removeOldComputerIfOffered() {
+	for _, task := range must(c.Today(c.w.Context())).Tasks {
+		if task.Kind != "remove_old_computer" {
+			continue
+		}
+		for _, way := range task.Ways() {
+			c.do(way.Do)
+		}
+	}
+}
+
+func TestAHostSeesWhetherHerChangesHaveReachedAColleague(t *testing.T) {
+	w, _, _, hana := newScheme(t)
+	hana.listRoom()
+	expect.Contains(t, must(hana.Delivery(t.Context())).Reached(), "have not reached")
+	w.rest(w.all...)
+	expect.Equal(t, must(hana.Delivery(t.Context())).Reached(), "Your changes have reached a colleague.")
+}

@@ -47,8 +47,11 @@ func (s *screen) usesFolder() bool { return s.desk.Sharing().Route == computer.B
 
 // withFolderAccess adds a reminder to the text about a removal.
 func (s *screen) withFolderAccess(text string) string {
-	if s.usesFolder() {
-		return text + " " + computer.RemoveFolderAccess
+	if !s.usesFolder() {
+		return text
 	}
-	return text
+	if s.desk.Sharing().IsCatchingUp {
+		text += " This computer was restored and is not up to date yet, so you could lose their latest work. If you can, wait until it is."
+	}
+	return text + " " + computer.RemoveFolderAccess
 }

@@ -8,6 +8,7 @@ import (
 	"errors"
 	"time"
 
+	"settle.example/settle/internal/written"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/sync/identity"
@@ -150,10 +151,10 @@ func needsInvitation(ctx context.Context, store *sqlite.Store, i Invitation) (bo
 	if err != nil || used {
 		return false, err
 	}
-	// A lead who restores a backup has a new key. If the backup was older than this host, they have never heard of each other.
-	inviter, err := store.Admission(ctx, i.Inviter)
-	if isCutOff := admission == sqlite.AdmissionPartial && inviter == sqlite.AdmissionUnknown; err != nil || isCutOff {
-		return isCutOff, err
+	if admission.IsMember() {
+		if cutOff, err := isCutOffFromInviter(ctx, store, i); err != nil || cutOff {
+			return cutOff, err
+		}
 	}
 	wentWrong, err := store.NeedsInvitation(ctx)
 	refused := now.Trouble == TroubleRevoked || now.Trouble == TroubleStranger || now.Trouble == TroubleUsed ||
@@ -274,4 +275,16 @@ func FinishJoining(ctx context.Context, store *sqlite.Store) error {
 		return err
 	}
 	return store.SetSetting(ctx, joiningSetting, string(text))
+}
+
+// isCutOffFromInviter reports whether the user has been invited again by a computer that this one does not know. A
+// registrar who restores a backup has a new key. If the backup is older than this computer, neither can reach the other.
+func isCutOffFromInviter(ctx context.Context, store *sqlite.Store, i Invitation) (bool, error) {
+	inviter, err := store.Admission(ctx, i.Inviter)
+	if err != nil || inviter != sqlite.AdmissionUnknown {
+		return false, err
+	}
+	me, err := store.Me(ctx)
+	isForSomeoneElse := i.Person != "" && !written.SameText(i.Person, me.Name)
+	return !isForSomeoneElse, err
 }

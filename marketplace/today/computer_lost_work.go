@@ -54,7 +54,8 @@ func (r *reader) ownLostWorkText(l EndedLog) text {
 		t.detail = "Your colleagues’ computers may have them. Wait until this computer is up to date before you enter anything again."
 	}
 	if r.me.Manages() {
-		t.also = "If you invited anyone since then, their computer can no longer share. Send them a new invitation."
+		t.also = "If you removed a computer or stopped anyone’s placements since then, check that first, and do it again if it is missing. " +
+			"If you invited anyone since then, their computer can no longer share. Send them a new invitation."
 	}
 	return t
 }

@@ -11,12 +11,16 @@ import (
 	"testing/cryptotest"
 	"time"
 
+	"settle.example/settle/app/replication"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/markettest"
 	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/sqlite/storetest"
+	"settle.example/settle/marketplace/today"
+	"settle.example/settle/sync/oplog"
 )
 
 // TestSavedWorkIsThereOrNamed loses, removes and restores computers at random. Work that anyone was told was saved must
@@ -41,6 +45,7 @@ type mishaps struct {
 	sue     *laptop             // the registrar, who is also a lead
 	rooms   map[core.ID]core.ID // by host
 	backups map[*laptop]string
+	removed []core.DeviceID
 	saved   []savedWork
 	asked   []request
 }
@@ -138,6 +143,9 @@ func (m *mishaps) befall() {
 			clear(m.cloud)
 		}
 		c.restore(m.backups[c])
+		if c == m.sue {
+			m.repeatChangesOfAccess()
+		}
 		return
 	}
 
@@ -148,6 +156,7 @@ func (m *mishaps) befall() {
 	owner, isReplaced := c.person(), c.isPartial() || m.rand.IntN(2) == 0
 	for _, key := range c.allKeys() {
 		m.sue.do(members.RevokeDevice{Device: key, Reason: core.ReasonLost})
+		m.removed = append(m.removed, key)
 	}
 	m.all = slices.DeleteFunc(m.all, func(other *laptop) bool { return other == c })
 	m.rest(m.all...)
@@ -156,6 +165,39 @@ func (m *mishaps) befall() {
 		m.rest(m.all...)
 		m.backups[next] = next.backUp()
 	}
+}
+
+// repeatChangesOfAccess does as Home says, if the restored registrar's removals and invitations have not come back.
+func (m *mishaps) repeatChangesOfAccess() {
+	m.shareEvery(time.Minute)
+	standings := must(m.sue.Standings(m.Context()))
+	for _, key := range m.removed {
+		if standings[oplog.DeviceID(key)].IsMember() {
+			m.expectAdvice("If you removed a computer")
+			m.sue.do(members.RevokeDevice{Device: key, Reason: core.ReasonLost})
+		}
+	}
+	for _, c := range m.all {
+		if !standings[oplog.DeviceID(c.Device())].IsMember() {
+			m.expectAdvice("new invitation")
+			invitation := m.sue.invite(members.InvitePerson{Person: c.person()})
+			expect.NoError(m, replication.JoinAgain(m.Context(), c.Store, invitation))
+			m.shareEvery(8 * time.Hour) // a host's file is held back for a day, if she knows of a removal that has been lost
+		}
+	}
+}
+
+// shareEvery is for computers that cannot be expected to agree yet.
+func (m *mishaps) shareEvery(interval time.Duration) {
+	for range 5 {
+		m.round(m.all...)
+		m.wait(interval)
+	}
+}
+
+func (m *mishaps) expectAdvice(words string) {
+	m.Helper()
+	expect.Contains(m, storetest.TaskText(m, m.sue.Store, today.Query{Kind: "work_missing"}), words)
 }
 
 // allKeys returns those that the registrar sees for the computer's owner, including any from before a restore.

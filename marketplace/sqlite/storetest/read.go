@@ -28,7 +28,7 @@ func CautionsFor(t *testing.T, s *sqlite.Store, c command.Command) string {
 }
 
 // TaskText writes out someone's tasks as "quiet: title. detail".
-func TaskText(t *testing.T, s *sqlite.Store, q today.Query) string {
+func TaskText(t testing.TB, s *sqlite.Store, q today.Query) string {
 	q.Every, q.Limit = true, 100
 	var all strings.Builder
 	for _, task := range Must(s.Agenda(t.Context(), q)).Tasks {

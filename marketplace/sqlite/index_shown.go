@@ -1,7 +1,6 @@
 package sqlite
 
 import (
-	"cmp"
 	"slices"
 
 	"settle.example/settle/marketplace/bookings"
@@ -81,8 +80,11 @@ func (x storeIndex) ShownRooms(host core.ID) ([]rooms.RoomRow, error) {
 func (x storeIndex) ShownEntries(record core.ID) ([]*core.Entry, error) {
 	if !x.a.seesAll(visibility.Arrivals) { // a colleague who already lives here is in no list of arrivals
 		f, err := x.a.fold(x.ctx, record, core.AggregateArrival)
-		if err != nil || f.arrival != nil && (f.arrival.Pastoral() != x.a.me.Person || x.a.me.Roles == 0) {
-			return nil, cmp.Or(err, visibility.Arrivals.Refusal())
+		if err != nil {
+			return nil, err
+		}
+		if f.arrival != nil && !x.a.supports(f.arrival) {
+			return nil, visibility.Arrivals.Refusal()
 		}
 	}
 	entries, err := entriesWhere(x.ctx, x.a.querier, "aggregate = "+numberOf+" AND outcome = {outcome: applied}", record)

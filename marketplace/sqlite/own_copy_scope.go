@@ -168,26 +168,8 @@ func (s *ownScope) findGuests(ctx context.Context, a *asking, people string) err
 	return nil
 }
 
-// withoutOldGuests leaves out those who have stayed with her and now live elsewhere.
-func (s *ownScope) withoutOldGuests(ctx context.Context, a *asking, all []core.ID) (rest []core.ID, _ error) {
-	for _, guest := range all {
-		hasLeft, err := guests.HasNewsEnded(trialView{ctx, a}, guest, guests.Tie{Person: s.reader})
-		if err != nil {
-			return nil, err
-		}
-		if !hasLeft {
-			rest = append(rest, guest)
-		}
-	}
-	return rest, nil
-}
-
 func (s *ownScope) findSupported(ctx context.Context, a *asking) error {
-	named, err := a.ids(ctx, "SELECT id FROM arrival WHERE pastoral = ?", s.reader)
-	if err != nil {
-		return err
-	}
-	supported, err := s.withoutOldGuests(ctx, a, named)
+	supported, _, err := a.pastoralGuests(ctx, s.reader)
 	if err != nil || len(supported) == 0 {
 		return err
 	}
@@ -203,7 +185,7 @@ func (s *ownScope) findSupported(ctx context.Context, a *asking) error {
 	if err != nil {
 		return err
 	}
-	if sharers, err = s.withoutOldGuests(ctx, a, sharers); err != nil {
+	if sharers, _, err = a.splitOldGuests(ctx, s.reader, sharers); err != nil {
 		return err
 	}
 	for _, sharer := range sharers {

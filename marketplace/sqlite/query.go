@@ -72,17 +72,18 @@ type asking struct {
 	cachedTracker   *tracker
 	cachedCallsFrom *callDays
 
-	journeys  []command.Statement // see journeySets
-	templates map[templateKey]arrivals.Template
-	bedCalls  map[core.ID][]bookings.CallStatus
-	free      *cohort.Market
-	folded    map[core.ID]*core.Arrival  // see foldArrivals
-	reasonsIn map[core.ID]*core.Offer    // see offerForReasons
-	folds     map[aggregateOfKind]folded // set by a query that asks for the same records many times, and changes none
-	plans     planCache
-	safety    *safetyCache
-	memo      map[any]any // see [command.SafetyIndex]
-	mask      *mask
+	journeys   []command.Statement // see journeySets
+	templates  map[templateKey]arrivals.Template
+	bedCalls   map[core.ID][]bookings.CallStatus
+	free       *cohort.Market
+	folded     map[core.ID]*core.Arrival  // see foldArrivals
+	reasonsIn  map[core.ID]*core.Offer    // see offerForReasons
+	folds      map[aggregateOfKind]folded // set by a query that asks for the same records many times, and changes none
+	plans      planCache
+	safety     *safetyCache
+	memo       map[any]any // see [command.SafetyIndex]
+	mask       *mask
+	guestsGone []core.ID // see findGuestsGone
 
 	mailDomains map[string]members.MailDomains // see releaseFor
 	overTLS     *safety.KeptAwayRule           // set while writing emails that may name guests
@@ -96,6 +97,9 @@ func (s *Store) ask(ctx context.Context, f func(a *asking) error) error {
 		}
 		m, err := a.maskForUser(ctx)
 		if err != nil {
+			return err
+		}
+		if err := a.findGuestsGone(ctx); err != nil {
 			return err
 		}
 		if m == nil { // a mask changes what a fold shows

@@ -94,7 +94,7 @@ func (a *asking) fillBookingGap(ctx context.Context, r *bookings.BookingRow) err
 	}
 	if !a.seesAll(visibility.Stays) {
 		hasOthers, err := one(ctx, a, `SELECT 1 FROM booking b CROSS JOIN booking_person p ON p.booking = b.booking
-			WHERE b.id = ? AND p.arrival NOT IN `+supported, []any{r.Booking, a.me.Person}, nil)
+			WHERE b.id = ? AND p.arrival NOT IN `+supported, []any{r.Booking, a.me.Person, list(a.guestsGone)}, nil)
 		if hasOthers || err != nil {
 			if err != nil {
 				return err

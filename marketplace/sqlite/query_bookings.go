@@ -120,7 +120,7 @@ func (a *asking) myBookings() []where {
 	all := []where{host, lead}
 	if a.me.Roles != 0 {
 		var pastoral where
-		pastoral.and("b.booking IN (SELECT booking FROM booking_person WHERE arrival IN "+supported+")", a.me.Person)
+		pastoral.and("b.booking IN (SELECT booking FROM booking_person WHERE arrival IN "+supported+")", a.me.Person, list(a.guestsGone))
 		all = append(all, pastoral)
 	}
 	if orgs := a.myOrgs(); len(orgs) > 0 {

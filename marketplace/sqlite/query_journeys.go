@@ -161,12 +161,13 @@ func (a *asking) travellers(ctx context.Context, scope journeyScope) ([]travelle
 }
 
 func (a *asking) travellersWhere(ctx context.Context, inCare, condition string, args []any) ([]traveller, error) {
-	return collect(ctx, a, `SELECT a.arrival, a.id, g.revision, hex(g.state), `+inCare+`,
+	all, err := collect(ctx, a, `SELECT a.arrival, a.id, g.revision, hex(g.state), `+inCare+`,
 			EXISTS (SELECT 1 FROM booking_person WHERE arrival = a.id), EXISTS (SELECT 1 FROM pairing WHERE arrival = a.id)
 		FROM arrival a CROSS JOIN aggregate g ON g.id = a.arrival`+condition+" ORDER BY a.at, a.id", args,
 		func(t *traveller) []any {
 			return []any{&t.row, &t.id, &t.revision, &t.state, &t.inCare, &t.booked, &t.paired}
 		})
+	return slices.DeleteFunc(all, func(t traveller) bool { return slices.Contains(a.guestsGone, t.id) }), err
 }
 
 // prepareJourneys reads what journeyInput needs for many people at once.

@@ -18,6 +18,7 @@ import (
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/notice"
 	"settle.example/settle/marketplace/pack"
 	"settle.example/settle/marketplace/payment"
@@ -404,4 +405,17 @@ func TestALeadIsAskedToReplaceAPastoralContactWhoWasTheHost(t *testing.T) {
 	k.NameHana(core.TeamPastoral)
 	k.Do(k.Lead, bookings.MarkLeft{Booking: k.WithHana, On: k.Dates.From})
 	k.WantAll("Home", storetest.TaskText(t, k.Lead, today.Query{Kind: "host_in_team"}), "Hana Host was Ada Guest’s host")
+}
+
+func TestAnOldHostWithAFullComputerStopsSeeingWhatAPastoralContactDoes(t *testing.T) {
+	k := stayWithHana(t)
+	k.NameHana(core.TeamPastoral)
+	expect.Len(t, storetest.Must(k.Hana.Arrivals(t.Context(), guests.ArrivalFilter{})), 1)
+
+	k.Do(k.Lead, bookings.MarkLeft{Booking: k.WithHana, On: k.Dates.From})
+	k.Book(k.NewHost, k.NewRoom)
+	expect.Len(t, storetest.Must(k.Hana.Arrivals(t.Context(), guests.ArrivalFilter{})), 0)
+	expect.Len(t, storetest.Must(k.Hana.Bookings(t.Context(), bookings.BookingFilter{})), 1)
+	_, err := k.Hana.RoomDetail(t.Context(), k.NewRoom)
+	expect.Equal(t, core.CodeOf(err), core.NotAllowed)
 }

@@ -232,6 +232,7 @@ func (a *asking) readLandings(ctx context.Context, rows *today.Rows) (err error)
 		AND (org IN `+myTrusts+` OR pastoral = ?5) ORDER BY at, id`,
 		a.withAffairs(ctx, startOf(a.today), startOf(a.today+1)+day/4, a.me.Person),
 		func(l *today.Landing) []any { return []any{&l.Arrival, &l.At} })
+	rows.Landings = slices.DeleteFunc(rows.Landings, func(l today.Landing) bool { return slices.Contains(a.guestsGone, l.Arrival) })
 	return err
 }
 

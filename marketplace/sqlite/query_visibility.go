@@ -39,13 +39,18 @@ func (a *asking) requireShown(ctx context.Context, t visibility.Topic, only func
 	return t.Refusal()
 }
 
-// supported selects the arrivals to whom the person in its argument gives pastoral support.
-const supported = "(SELECT v.id FROM arrival v WHERE v.pastoral = ?)"
+// supported selects the arrivals to whom someone gives pastoral support. Its arguments are that person and their old guests.
+const supported = "(SELECT v.id FROM arrival v WHERE v.pastoral = ? AND v.id NOT IN (SELECT unhex(value) FROM json_each(?)))"
+
+// supports is [supported] for one arrival.
+func (a *asking) supports(guest *core.Arrival) bool {
+	return a.me.Roles != 0 && guest.Pastoral() == a.me.Person && !slices.Contains(a.guestsGone, guest.ID)
+}
 
 // onlyOwnArrivals limits the arrivals a to those whom the user supports.
 func (a *asking) onlyOwnArrivals(w *where) {
 	if !a.seesAll(visibility.Arrivals) {
-		w.and("a.pastoral = ? AND ?", a.me.Person, a.me.Roles != 0)
+		w.and("a.pastoral = ? AND ? AND a.id NOT IN (SELECT unhex(value) FROM json_each(?))", a.me.Person, a.me.Roles != 0, list(a.guestsGone))
 	}
 }
 
@@ -66,7 +71,7 @@ func (s *Store) shownPlans(ctx context.Context, plans []brokenPlan) (shown []bro
 func (a *asking) onlyOwnBeds(w *where) {
 	if !a.seesAll(visibility.Stays) {
 		w.and("(? IN (b.host, b.owner) OR ? AND b.booking IN (SELECT booking FROM booking_person WHERE arrival IN "+supported+"))",
-			a.me.Person, a.me.Roles != 0, a.me.Person)
+			a.me.Person, a.me.Roles != 0, a.me.Person, list(a.guestsGone))
 	}
 }
 
@@ -101,7 +106,7 @@ func (a *asking) onlyOwnPayments(ctx context.Context, entries []*core.Entry) ([]
 // onlyOwnMatches limits the pairings p, of the offers o, to the user's and those of the people whom they support.
 func (a *asking) onlyOwnMatches(w *where) {
 	if !a.seesAll(visibility.Matches) {
-		w.and("(o.volunteer = ? OR ? AND p.arrival IN "+supported+")", a.me.Person, a.me.Roles != 0, a.me.Person)
+		w.and("(o.volunteer = ? OR ? AND p.arrival IN "+supported+")", a.me.Person, a.me.Roles != 0, a.me.Person, list(a.guestsGone))
 	}
 }
 
@@ -122,7 +127,7 @@ func (a *asking) ownListings(ctx context.Context, owner, forSupported string) (w
 		return w, nil
 	}
 	records, err := a.withDuplicates(ctx, a.me.Person)
-	w.and("("+owner+" IN (SELECT unhex(value) FROM json_each(?)) OR ? AND "+forSupported+")", records, a.me.Roles != 0, a.me.Person)
+	w.and("("+owner+" IN (SELECT unhex(value) FROM json_each(?)) OR ? AND "+forSupported+")", records, a.me.Roles != 0, a.me.Person, list(a.guestsGone))
 	return w, err
 }
 

@@ -113,6 +113,11 @@ var roomRefusals = refusals{
 		away := rooms.BlockDates{Room: s.RoomID, Ranges: []core.Range{s.Stay(200, 7)}}
 		s.No(s.Founder, away).May(s.Founder, bookings.MoveRoom{Room: s.RoomID, To: core.RoomSuspended}).By(s.Host)
 	},
+	"only they can make them available": func(s *fixture.Refusal) {
+		away := []core.Range{s.Stay(200, 7)}
+		s.Do(s.Host, rooms.BlockDates{Room: s.RoomID, Ranges: away})
+		s.No(s.Founder, rooms.OpenDates{Room: s.RoomID, Ranges: away}).By(s.Host)
+	},
 	"can offer the room again for them": func(s *fixture.Refusal) {
 		s.Do(s.Founder, members.RevokeDevice{Device: s.Host.ID})
 		s.No(s.Lead, rooms.ReconfirmRoom{Room: s.RoomID})

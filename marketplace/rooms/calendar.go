@@ -39,7 +39,7 @@ type OpenDates struct {
 
 // Decide implements [command.Command].
 func (c OpenDates) Decide(v command.View) ([]core.Draft, error) {
-	r, err := RoomToChange(v, c.Room)
+	r, err := RoomToWithhold(v, c.Room)
 	if err != nil {
 		return nil, err
 	}
@@ -48,6 +48,9 @@ func (c OpenDates) Decide(v command.View) ([]core.Draft, error) {
 	}
 	asked := core.JoinRanges(c.Ranges)
 	ranges := core.SubtractRanges(asked, core.SubtractRanges(asked, BlockedNights(r)))
+	if IsForHost(v, r) {
+		return openForHost(v, r, ranges)
+	}
 	lost, late := LostRequestsIn(v, r, ranges)
 	if late.Nights() > 0 {
 		return nil, RefuseLateRequest(late)

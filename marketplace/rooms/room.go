@@ -83,36 +83,37 @@ type RoomRow struct {
 // RoomDetail is a room's page.
 type RoomDetail struct {
 	core.Room
-	StateNow    core.RoomState
-	Clearance   command.Clearance
-	Title       string
-	Description string
-	Rules       string
-	Household   HouseholdNotes
-	Captions    []string // of Photos, in their order
-	CapWeek     core.Pence
-	AvgWeek     core.Pence
-	CapArea     core.CapArea
-	CapPercent  int
-	CapBasis    string // see [CapBasis]
-	CapSource   string
-	HostName    string
-	HostOrgName string
-	Reprice     bool
-	NotCapped   bool // see Cap.Exempts; CapWeek is then the cap for homes
-	Mine        bool // this person may change it
-	MayWithhold bool // or else may block its nights, or pause it, for its host
-	KeptHere    bool // this device keeps its calendar
-	KeptBy      command.KeeperRow
-	Phone       string
-	DoorNotes   string
-	Email       string // the host's, for those who may change the room
-	Reference   string // of the import, likewise
-	RefIsTitle  bool   // Reference is the PrivateTitle of an [imports.ImportRoom], so it gives away the home
-	Address     string
-	Safety      map[core.Field]string
-	Busy        []core.Busy
-	LodgerLimit int // of its home; zero without one
+	StateNow       core.RoomState
+	Clearance      command.Clearance
+	Title          string
+	Description    string
+	Rules          string
+	Household      HouseholdNotes
+	Captions       []string // of Photos, in their order
+	CapWeek        core.Pence
+	AvgWeek        core.Pence
+	CapArea        core.CapArea
+	CapPercent     int
+	CapBasis       string // see [CapBasis]
+	CapSource      string
+	HostName       string
+	HostOrgName    string
+	Reprice        bool
+	NotCapped      bool   // see Cap.Exempts; CapWeek is then the cap for homes
+	Mine           bool   // this person may change it
+	IsForHost      bool   // or else: see [IsForHost]
+	CannotWithhold string // why such a lead may not block its nights or pause it
+	KeptHere       bool   // this device keeps its calendar
+	KeptBy         command.KeeperRow
+	Phone          string
+	DoorNotes      string
+	Email          string // the host's, for those who may change the room
+	Reference      string // of the import, likewise
+	RefIsTitle     bool   // Reference is the PrivateTitle of an [imports.ImportRoom], so it gives away the home
+	Address        string
+	Safety         map[core.Field]string
+	Busy           []core.Busy
+	LodgerLimit    int // of its home; zero without one
 	// AwaitedName is that of a host who is waiting to be added, for those who may change the room.
 	AwaitedName string
 	// OwnerDetails is how to reach a host whose room the leads manage.

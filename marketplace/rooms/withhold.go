@@ -49,3 +49,21 @@ func PauseForHost(v command.View, r *core.Room, isUndone bool) ([]core.Draft, er
 	}
 	return []core.Draft{{Fact: &core.RoomWithheld{Room: r.ID, Undone: isUndone}}}, nil
 }
+
+// WithheldNights returns the nights that a lead has blocked for the host, and that are still blocked.
+func WithheldNights(r *core.Room) []core.Range {
+	var byLeads []core.Range
+	for _, w := range r.Withheld {
+		byLeads = append(byLeads, w.Nights...)
+	}
+	byLeads = core.JoinRanges(byLeads)
+	return core.SubtractRanges(byLeads, core.SubtractRanges(byLeads, BlockedNights(r)))
+}
+
+// openForHost never opens nights that the host blocked herself.
+func openForHost(v command.View, r *core.Room, blocked []core.Range) ([]core.Draft, error) {
+	if hers := core.SubtractRanges(blocked, WithheldNights(r)); len(hers) > 0 {
+		return nil, core.Errorf(core.NotAllowed, "The host blocked the nights from %s, so only they can make them available.", hers[0]).On("dates")
+	}
+	return WithholdDrafts(v, r, blocked, true), nil
+}

@@ -260,9 +260,10 @@ func (s *Store) RoomDetail(ctx context.Context, id core.ID) (rooms.RoomDetail, e
 			return err
 		}
 		d.Mine = !a.me.Person.IsZero() && d.Room.MayChange(a.sys, a.me, a.today)
-		if v := (trialView{ctx, a}); rooms.IsForHost(v, &d.Room) {
-			_, refusal := rooms.RoomToWithhold(v, d.ID)
-			d.MayWithhold = refusal == nil
+		if d.IsForHost = rooms.IsForHost(trialView{ctx, a}, &d.Room); d.IsForHost {
+			if _, refusal := rooms.RoomToWithhold(trialView{ctx, a}, d.ID); refusal != nil {
+				d.CannotWithhold = core.Sentence(refusal)
+			}
 		}
 		d.KeptHere = d.Keeper == a.self && !a.self.IsZero()
 		if d.KeptBy, err = a.keeper(ctx, f.room.Keeper, f.room.Facts.Host); err != nil {

@@ -63,12 +63,13 @@ func (s *screen) showHeader() {
 	}
 	s.manage.Hidden, s.change.Hidden = !d.Mine, !d.Mine
 	s.stop.Hidden = !d.Mine || d.State != core.RoomLive && d.State != core.RoomPaused
-	s.block.Hidden = !d.MayWithhold || d.State == core.RoomRetired
+	s.resume.Hidden = !d.IsForHost || !d.IsPausedForHost()
+	s.block.Hidden = !d.IsForHost || !s.resume.Hidden || d.State == core.RoomRetired
 	s.header.Title, s.header.Subtitle = s.name(), s.subtitle()
 	if s.sent == nil {
-		s.header.SetActions(s.block, s.stop, s.manage, s.change, s.ask)
+		s.header.SetActions(s.block, s.resume, s.stop, s.manage, s.change, s.ask)
 	} else {
-		s.header.SetActions(s.block, s.stop, s.manage, s.change, s.booking)
+		s.header.SetActions(s.block, s.resume, s.stop, s.manage, s.change, s.booking)
 	}
 	s.page.Refresh()
 }
@@ -122,6 +123,9 @@ func (s *screen) closed() string {
 	case core.RoomDraft:
 		return "This room is not published yet. The host will publish it when the listing is complete."
 	case core.RoomPaused:
+		if d.IsPausedForHost() {
+			return "A lead has paused this listing for the host. You can request the room once the listing is live again."
+		}
 		return "The host has paused this listing. You can request the room once the listing is live again."
 	case core.RoomSuspended:
 		if d.Reason == core.ReasonOther {

@@ -44,18 +44,18 @@ type screen struct {
 
 	room, one, request, answers ui.Latest
 
-	page         *fyne.Container
-	header       *xwidget.PageHeader
-	body         *fyne.Container
-	ask          *xwidget.Button
-	change       *xwidget.Button
-	manage, stop *xwidget.Button
-	block        *xwidget.Button
-	booking      *xwidget.Button // in the place of ask, after the request
-	gallery      *xwidget.Gallery
-	photos       *xwidget.Photos
-	nights       *nights
-	price        *price
+	page          *fyne.Container
+	header        *xwidget.PageHeader
+	body          *fyne.Container
+	ask           *xwidget.Button
+	change        *xwidget.Button
+	manage, stop  *xwidget.Button
+	block, resume *xwidget.Button
+	booking       *xwidget.Button // in the place of ask, after the request
+	gallery       *xwidget.Gallery
+	photos        *xwidget.Photos
+	nights        *nights
+	price         *price
 }
 
 // New makes the page of the room that the route names. Its route parameters are arrival, arrive, leave and near.
@@ -68,6 +68,7 @@ func (s *screen) Content() fyne.CanvasObject {
 	s.ask = xwidget.NewButton(xwidget.Primary, "Request this room", s.openRequest)
 	s.manage = xwidget.NewButton(xwidget.Quiet, "Calendar and rent", func() { s.desk.Go(ui.ToID(ui.PageMyRooms, s.d.ID)) })
 	s.block = xwidget.NewButton(xwidget.Quiet, "Host is not available", s.withhold)
+	s.resume = xwidget.NewButton(xwidget.Secondary, "Host is available again", s.resumeForHost)
 	s.stop = xwidget.NewButton(xwidget.Quiet, "Stop offering room", func() { s.desk.Go(ui.ToID(ui.PageMyRooms, s.d.ID).Set("do", "stop")) })
 	s.change = xwidget.NewIconButton(xwidget.Secondary, look.IconEdit, "Edit listing", func() { s.desk.Go(ui.ToID(ui.PageListRoom, s.d.ID)) })
 	s.ask.Hide()

@@ -131,6 +131,9 @@ func (p *Placement) objection(v command.View, b *core.Booking, code rooms.Findin
 		o.Key = fmt.Sprint("lodgers ", p.LodgerLimit)
 	case code == rooms.NotLive:
 		o.Words, o.Key = "The host has stopped offering this room. Check that they can keep this booking.", "retired"
+		if change, isOpen := b.OpenChange(p.Now); isOpen && change.Facts.Side == core.SideHost {
+			o.Words = "The host has stopped offering this room, and has asked for the stay to end on " + change.Facts.Dates.To.Long() + "."
+		}
 	case code == rooms.HostLeft:
 		o.Words = "Its host has left the scheme."
 	case code == rooms.Taken:

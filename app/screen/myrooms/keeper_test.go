@@ -120,7 +120,7 @@ func TestARequestThatTheHostAnsweredWaitsForTheCalendar(t *testing.T) {
 	h.Do(h.host, bookings.AcceptBooking{Booking: request})
 	for _, r := range []ui.Route{all, pageOf(h.room)} {
 		d := h.open(r)
-		uitest.Wants(t, d.Page(), "Waiting for "+trustsComputer+", last connected 2 hours ago. You do not need to do anything else.")
+		uitest.Wants(t, d.Page(), "Waiting for "+trustsComputer+", last connected 2 hours ago. You do not need to do anything else, unless Home asks you to phone.")
 		uitest.Lacks(t, d.Page(), "Answer by", "Decline")
 		uitest.Press(t, d, "View booking")
 		expect.Equal(t, d.Routes, []ui.Route{ui.ToID(ui.PageBooking, request)})

@@ -138,9 +138,9 @@ func (b *request) card(desk ui.Desk, about string, accept xwidget.ButtonKind) fy
 func (b *request) answeredCard(desk ui.Desk, about string) fyne.CanvasObject {
 	waits := cmp.Or(b.turn.Sentence(core.InstantOf(desk.Now())), "Settle will hold the nights for this guest shortly.")
 	if !b.turn.Keeper.Revoked {
-		waits += " You do not need to do anything else."
+		waits += " You do not need to do anything else, unless Home asks you to phone."
 	}
 	view := buttonTo(desk, xwidget.Quiet, "View booking", ui.ToID(ui.PageBooking, b.Booking))
-	return parts.Card(parts.Head("Request for "+standing.GuestName(b.BookingRow), about, view),
+	return parts.Card(parts.Head("Accepted request for "+standing.GuestName(b.BookingRow), about, view),
 		termRows(b.terms), xwidget.NewText(xwidget.Body, waits))
 }

@@ -8,6 +8,7 @@ import (
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/guests"
+	"settle.example/settle/marketplace/history"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -93,8 +94,9 @@ func printBooking(e *cli.Env, d *bookings.BookingDetail, mailto string) error {
 		cli.ClearanceOut
 	}{d.Booking.String(), d.State.String(), mailto, d.Cautions, cli.ClearanceOf(d.Clearance)}, func(p *cli.Paper) {
 		p.Printf("%s  %s: %s, from %s\n", cli.ShortID(d.Booking), d.Words(), cli.OneLine(d.RoomTitle), d.WholeStay())
-		if n := len(d.Steps); n > 0 && d.State != core.StateDraft {
-			p.Printf("%s %s.\n", cli.OneLine(d.Steps[n-1].Who), core.StepWords(d.Steps[n-1].What))
+		if steps := history.Steps(d); len(steps) > 0 && d.State != core.StateDraft {
+			last := steps[len(steps)-1]
+			p.Printf("%s %s.\n", cli.OneLine(last.Who), cli.OneLine(last.What))
 		}
 		if waits {
 			p.Printf("These dates are not booked until the computer that manages the calendar has checked them.\n")

@@ -119,3 +119,17 @@ func TestTheRecoveryFileStaysOutOfSyncedAndHomeFolders(t *testing.T) {
 		expect.NotEqual(t, d.store.Recovery().Path, "")
 	}
 }
+
+func TestARegistrarReplacesALostRecoveryFileFromSettings(t *testing.T) {
+	d, stick := newDesktop(t), t.TempDir()
+	expect.NoError(t, os.Remove(d.store.Recovery().Path))
+	d.open(ui.To(ui.PageSettings), fyne.NewSize(1280, 800))
+	d.press("If the recovery file is lost")
+	d.press("Make a new recovery file")
+	d.chooseFolder("Choose a USB stick", stick)
+	d.untilItSays("Its number is")
+
+	file, err := identity.ReadRecovery(filepath.Join(stick, sqlite.RecoveryName), "")
+	expect.NoError(t, err)
+	expect.Equal(t, file.IsReplacement(), true)
+}

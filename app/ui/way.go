@@ -318,6 +318,16 @@ func doneToast(c command.Command) string {
 		if c.To == core.RoomSuspended {
 			return "The room has been suspended."
 		}
+		if c.To == core.RoomLive {
+			return "The listing is live."
+		}
+	case rooms.OpenDates:
+		return "The nights have been made available."
+	case computer.AnswerRenewal:
+		if c.Agree {
+			return "The new recovery file will open your backups from now on."
+		}
+		return "Your backups will not use the new recovery file."
 	case rooms.TakeKeeper:
 		return "This computer now manages the calendar."
 	case volunteers.TakeOffer, volunteers.HandOffer:

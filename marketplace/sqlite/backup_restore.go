@@ -127,7 +127,7 @@ func restore(ctx context.Context, file, dir string, r Restoring) (*Store, Restor
 		}
 	}
 	if done.MayWrite {
-		done.Sentence = sinceTheBackup + s.leftToDo(ctx, r.root != nil)
+		done.Sentence = sinceTheBackup + s.leftToDo(ctx, r.root)
 	}
 	switch now, _ := s.Protection(); {
 	case !done.MayWrite:

@@ -7,6 +7,7 @@ import (
 	"settle.example/settle/marketplace/computer"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/today"
+	"settle.example/settle/sync/identity"
 )
 
 const (
@@ -84,7 +85,7 @@ func firstKeyOf(sys *core.System, id core.DeviceID) core.DeviceID {
 }
 
 // leftToDo continues the message after a restore. It is empty on the computer that made the backup.
-func (s *Store) leftToDo(ctx context.Context, usedRecovery bool) (said string) {
+func (s *Store) leftToDo(ctx context.Context, used *identity.Recovery) (said string) {
 	var rows today.Rows
 	var registrar, isPartial bool
 	_ = s.ask(ctx, func(a *asking) error { // the restore has worked, and Home would report this error
@@ -100,9 +101,9 @@ func (s *Store) leftToDo(ctx context.Context, usedRecovery bool) (said string) {
 	if said != "" {
 		said += " Home (or settlectl today) shows you how."
 	}
-	if usedRecovery && !registrar {
+	if used != nil && !registrar {
 		said += " Give the recovery file back to your Settle registrar (who manages access)."
-		if !isPartial {
+		if !isPartial && !used.IsReplacement() {
 			said += " If no registrar is left, use it to become one (settlectl recover)."
 		}
 	}

@@ -2,6 +2,7 @@ package today
 
 import (
 	"cmp"
+	"slices"
 
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/command"
@@ -83,8 +84,8 @@ func (r *reader) findBackupTasks() {
 // removeOldText has no button until this computer has caught up, because it cannot read the old one's shared files.
 func (r *reader) removeOldText(old core.DeviceID) text {
 	restored := "You restored the backup of " + r.nameOf(r.me.Person) + " from computer " + shortID(old) + ", which still has access. " +
-		"If that is not you, do not remove it, and restore your own backup instead."
-	if r.rows.Delivery.IsCatchingUp {
+		"If that is not you, do not remove it. Close Settle, and ask IT to restore your own backup with settlectl restore."
+	if r.awaitsColleague() {
 		return text{
 			title: "Remove your old computer once this one is up to date",
 			detail: sentences(restored, "If you remove it now, you could lose its latest work.",
@@ -96,6 +97,14 @@ func (r *reader) removeOldText(old core.DeviceID) text {
 		detail: sentences(restored, "If someone else may have used that computer, remove it in People instead, and enter the date it was lost."),
 		ways:   []command.Way{{Label: "Remove old computer", Do: members.RevokeDevice{Device: old}}},
 	}
+}
+
+// awaitsColleague reports whether a restored computer can still get later work from any computer but the one it replaces.
+func (r *reader) awaitsColleague() bool {
+	mayHoldLaterWork := func(c computer.Computer) bool {
+		return !c.IsPartial && !slices.Contains(r.rows.Uncopied.OldKeys, c.Device)
+	}
+	return r.rows.Delivery.IsCatchingUp && slices.ContainsFunc(r.rows.Delivery.Others, mayHoldLaterWork)
 }
 
 // findNewRecoveryFile asks everyone whose backups it could open, and tells everyone who oversees the registrars.
@@ -111,7 +120,7 @@ func (r *reader) findNewRecoveryFile() {
 		detail: "It was made on " + u.Renewal.At.Date().Long() + ", and its number is " + number + ". " +
 			"If you use it, whoever has that file and one of your later backups can act as you and read what you can, including safety reports. " +
 			"Only use it if you know that the first file was lost, and trust the person who will keep this one. " +
-			"Otherwise your backups will still need the first file.",
+			"Otherwise your backups will still need the first file, as your earlier ones always will.",
 		ways: []command.Way{
 			{Label: "Use it for my backups", Do: computer.AnswerRenewal{Number: number, Agree: true}},
 			{Label: "Do not use it", Do: computer.AnswerRenewal{Number: number}},

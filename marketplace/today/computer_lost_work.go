@@ -50,7 +50,7 @@ func (r *reader) ownLostWorkText(l EndedLog) text {
 		title:  fmt.Sprintf("Some changes you made since %s may be missing", l.LastSaved),
 		detail: "Settle has no later changes from before your computer was replaced or restored. Enter anything that is missing again.",
 	}
-	if r.rows.Delivery.IsCatchingUp {
+	if r.awaitsColleague() {
 		t.detail = "Your colleagues’ computers may have them. Wait until this computer is up to date before you enter anything again."
 	}
 	if r.me.Manages() {

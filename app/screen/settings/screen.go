@@ -96,6 +96,9 @@ func (s *screen) Content() fyne.CanvasObject {
 		s.backups = &backupCard{desk: s.desk, machine: s.machine}
 		content.Add(s.backups.content("Automatic backups"))
 	}
+	if isMember && s.desk.Me().Roles.Has(core.RoleRegistrar) {
+		content.Add(xwidget.Row(0, xwidget.NewButton(xwidget.Quiet, "If the recovery file is lost", func() { s.desk.Go(ui.Safekeeping()) })))
+	}
 	content.Add(xwidget.Columns(2, 420, look.PageGap, s.where(), s.check()))
 	if card := s.records(); card != nil {
 		content.Add(card)

@@ -105,6 +105,7 @@ func Read(ctx context.Context, src Source) (log Log, err error) {
 		w.addErasures(w.addArrivals())
 		w.addMerges()
 		w.addExports()
+		w.addRecoveryFiles()
 		slices.Reverse(w.log)
 		slices.SortStableFunc(w.log, func(a, b Event) int { return cmp.Compare(b.clock, a.clock) })
 		log = w.log

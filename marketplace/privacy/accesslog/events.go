@@ -282,3 +282,17 @@ func (w *logWriter) addExports() {
 		e.About = when(f.People > 0, plural.Count(f.People, "person", "people"))
 	}
 }
+
+var recoveryWords = map[core.RecoveryAnswer]string{
+	core.RecoveryMade:     "Made a new recovery file",
+	core.RecoveryAgreed:   "Let a new recovery file open their backups",
+	core.RecoveryDeclined: "Did not let a new recovery file open their backups",
+}
+
+func (w *logWriter) addRecoveryFiles() {
+	for _, r := range w.keep(w.index.Stated(core.RecoveryChosen{}.Kind(), core.ID{})) {
+		if !w.owner(r.Ref.Device).IsZero() {
+			w.add(r, kindExport, core.ID{}, recoveryWords[r.Fact.(*core.RecoveryChosen).Answer])
+		}
+	}
+}

@@ -88,13 +88,15 @@ func (w *week) isUsable(b weekStay) bool {
 }
 
 // mayBeReplaced reports whether a guest has another bed for every night that she could still spend in a booking.
+// She cannot spend any in a room that she has moved out of, even if nobody has recorded her departure.
 func (w *week) mayBeReplaced(b weekStay, g *weekGuest) bool {
+	movedInLater := func(other weekStay) bool { return other.State == core.StateArrived && other.ArrivedOn > b.ArrivedOn }
+	if b.State == core.StateArrived && slices.ContainsFunc(w.staysOf(g), movedInLater) {
+		return true
+	}
 	others := append(outsideBeds(g), core.Range{To: w.nightsOf(g).From})
 	for _, other := range where(w.staysOf(g), func(x weekStay) bool { return x != b && isFirm(x) && w.isUsable(x) }) {
 		others = append(others, other.Dates)
-		if movedOn := other.State == core.StateArrived && other.ArrivedOn > b.ArrivedOn; movedOn {
-			others = append(others, core.Range{To: other.ArrivedOn})
-		}
 	}
 	return len(b.Dates.Without(others...)) == 0
 }

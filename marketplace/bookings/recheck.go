@@ -131,7 +131,8 @@ func (p *Placement) objection(v command.View, b *core.Booking, code rooms.Findin
 		o.Key = fmt.Sprint("lodgers ", p.LodgerLimit)
 	case code == rooms.NotLive:
 		o.Words, o.Key = "The host has stopped offering this room. Check that they can keep this booking.", "retired"
-		if change, isOpen := b.OpenChange(p.Now); isOpen && change.Facts.Side == core.SideHost {
+		change, isOpen := b.OpenChange(p.Now)
+		if asksToEndSooner := isOpen && change.Facts.Side == core.SideHost && change.Facts.Dates.To < b.Dates.To; asksToEndSooner {
 			o.Words = "The host has stopped offering this room, and has asked for the stay to end on " + change.Facts.Dates.To.Long() + "."
 		}
 	case code == rooms.HostLeft:

@@ -46,8 +46,7 @@ func (c OpenDates) Decide(v command.View) ([]core.Draft, error) {
 	if err := checkRanges(c.Ranges); err != nil {
 		return nil, err
 	}
-	asked := core.JoinRanges(c.Ranges)
-	ranges := core.SubtractRanges(asked, core.SubtractRanges(asked, BlockedNights(r)))
+	ranges := StillBlocked(r, c.Ranges)
 	if IsForHost(v, r) {
 		return openForHost(v, r, ranges)
 	}
@@ -106,6 +105,12 @@ func CalendarDrafts(v command.View, r *core.Room, ranges []core.Range, open bool
 
 // KeptBy reports whether the device decides on the room's nights now.
 func KeptBy(r *core.Room, device core.DeviceID) bool { return device == r.Keeper && r.Kept.Begun }
+
+// StillBlocked returns those of some nights that are blocked.
+func StillBlocked(r *core.Room, nights []core.Range) []core.Range {
+	joined := core.JoinRanges(nights)
+	return core.SubtractRanges(joined, core.SubtractRanges(joined, BlockedNights(r)))
+}
 
 // BlockedNights returns the nights blocked by the keeper.
 func BlockedNights(r *core.Room) []core.Range {

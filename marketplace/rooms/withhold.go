@@ -1,6 +1,7 @@
 package rooms
 
 import (
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/members"
@@ -56,11 +57,19 @@ func WithheldNights(r *core.Room) []core.Range {
 	for _, w := range r.Withheld {
 		byLeads = append(byLeads, w.Nights...)
 	}
-	byLeads = core.JoinRanges(byLeads)
-	return core.SubtractRanges(byLeads, core.SubtractRanges(byLeads, BlockedNights(r)))
+	return StillBlocked(r, byLeads)
 }
 
-// openForHost never opens nights that the host blocked herself.
+// NightsWords lists some runs of nights.
+func NightsWords(all []core.Range) string {
+	var each []string
+	for _, nights := range all {
+		each = append(each, nights.String())
+	}
+	return plural.And(each)
+}
+
+// openForHost only opens nights that a lead has blocked.
 func openForHost(v command.View, r *core.Room, blocked []core.Range) ([]core.Draft, error) {
 	if hers := core.SubtractRanges(blocked, WithheldNights(r)); len(hers) > 0 {
 		return nil, core.Errorf(core.NotAllowed, "The host blocked the nights from %s, so only they can make them available.", hers[0]).On("dates")

@@ -53,9 +53,10 @@ func (a *asking) splitOldGuests(ctx context.Context, host core.ID, all []core.ID
 	return others, left, nil
 }
 
-// findGuestsGone is for a user who only sees a guest by being her pastoral contact. A full computer still has her records.
+// findGuestsGone is for a user who only sees a guest by being her pastoral contact. A partial computer is no longer
+// sent her records, but a full one has them all.
 func (a *asking) findGuestsGone(ctx context.Context) (err error) {
-	if !a.seesAll(visibility.Arrivals) {
+	if !a.partial && !a.seesAll(visibility.Arrivals) {
 		_, a.guestsGone, err = a.pastoralGuests(ctx, a.me.Person)
 	}
 	return err

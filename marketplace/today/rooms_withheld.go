@@ -29,7 +29,7 @@ func (r *reader) findRoomNews() {
 func (r *reader) findWithholding(room *core.Room) {
 	for _, w := range room.Withheld {
 		isPause := len(w.Nights) == 0
-		stillBlocked := core.SubtractRanges(w.Nights, core.SubtractRanges(w.Nights, rooms.BlockedNights(room)))
+		stillBlocked := rooms.StillBlocked(room, w.Nights)
 		stillPaused := isPause && room.IsPausedForHost() && w.At >= room.MovedAt
 		if !r.isNews(w.At) || len(stillBlocked) == 0 && !stillPaused {
 			continue
@@ -47,13 +47,9 @@ func (r *reader) withheldText(room *core.Room, lead core.ID, blocked []core.Rang
 			ways:   []command.Way{{Label: "Publish listing", Do: bookings.MoveRoom{Room: room.ID, To: core.RoomLive}}},
 		}
 	}
-	var nights []string
-	for _, n := range blocked {
-		nights = append(nights, n.String())
-	}
 	return text{
 		title:  who + " has blocked some nights in " + title + " for you",
-		detail: "Nobody can request the room from " + plural.And(nights) + ". You do not need to do anything, unless this is wrong.",
+		detail: "Nobody can request the room from " + rooms.NightsWords(blocked) + ". You do not need to do anything, unless this is wrong.",
 		ways:   []command.Way{{Label: "Make them available", Do: rooms.OpenDates{Room: room.ID, Ranges: blocked}}},
 	}
 }

@@ -1,6 +1,7 @@
 package folder_test
 
 import (
+	"strings"
 	"testing"
 	"time"
 
@@ -154,4 +155,21 @@ func TestALeadHearsThatAHostHasStopped(t *testing.T) {
 	expect.Equal(t, detail.State, core.StateConfirmed)
 	expect.Contains(t, sue.details(), "stopped offering")
 	expect.Equal(t, sue.tasks("see_room"), "Hana has stopped offering “Quiet double room”")
+}
+
+func TestALeadHearsThatAHostWhoHasStoppedWantsAnEarlierEnd(t *testing.T) {
+	for shift, isEarlier := range map[core.Date]bool{-2: true, 2: false} {
+		w, sue, hana, room := hostWhoLetsLeadsAnswer(t)
+		booking := sue.request(room, 0).Began[0]
+		sue.do(bookings.AcceptBooking{Booking: booking})
+		sue.do(bookings.ConfirmBooking{Booking: booking})
+		w.converge(w.all...)
+
+		nights := must(hana.BookingDetail(t.Context(), booking)).Dates
+		nights.To += shift
+		hana.do(bookings.ProposeChange{Booking: booking, Dates: nights})
+		hana.do(bookings.MoveRoom{Room: room, To: core.RoomRetired})
+		w.converge(w.all...)
+		expect.Equal(t, strings.Contains(sue.details(), "has asked for the stay to end on "+nights.To.Long()), isEarlier)
+	}
 }

@@ -28,20 +28,21 @@ func (s *screen) withhold() {
 	}
 	from, to := xwidget.NewDateField(nil), xwidget.NewDateField(nil)
 	from.Now, to.Now = s.desk.Now, s.desk.Now
-	fromField := xwidget.NewField("First night", "", from).WithKey("dates")
-	toField := xwidget.NewField("Morning after the last night", "", to)
+	fromField := xwidget.NewField("First night without guests", "", from).WithKey("dates")
+	toField := xwidget.NewField("Available again from", "", to)
 
 	options := []xwidget.Option{
 		{Value: forSomeNights, Label: "For some nights"},
 		{Value: untilFurtherNotice, Label: "Until they say otherwise", Note: "this pauses the listing"},
 	}
-	if len(rooms.WithheldNights(&s.d.Room)) > 0 {
-		options = append(options, xwidget.Option{Value: noLonger, Label: "No longer", Note: "this unblocks nights that a lead blocked"})
+	past := []core.Range{{To: core.DateOf(s.desk.Now())}}
+	withheld := core.SubtractRanges(rooms.WithheldNights(&s.d.Room), past)
+	if len(withheld) > 0 {
+		options = append(options, xwidget.Option{Value: noLonger, Label: "They are available again", Note: "this unblocks " + rooms.NightsWords(withheld)})
 	}
 	box := xwidget.VBox(look.Space16)
 	howLong := xwidget.NewRadioGroup(options, func(o xwidget.Option) {
-		isPause := o.Value == untilFurtherNotice
-		fromField.Hidden, toField.Hidden = isPause, isPause
+		fromField.Hidden, toField.Hidden = o.Value != forSomeNights, o.Value != forSomeNights
 		box.Refresh()
 	})
 	howLong.SetValue(forSomeNights)
@@ -49,17 +50,16 @@ func (s *screen) withhold() {
 	ui.ActForm{
 		Title: "The host is not available", Verb: "Save", Cancel: "Cancel", Box: box,
 		Body:    s.effectOfWithholding(),
-		Toast:   "This has been saved, and the host will see it in Settle.",
+		Toast:   "The room’s availability has been saved.",
 		Content: []fyne.CanvasObject{xwidget.NewField("For how long?", "", howLong), fromField, toField},
 		Command: func() command.Command {
-			nights := []core.Range{{From: ui.DateIn(from), To: ui.DateIn(to)}}
 			switch howLong.Value() {
 			case untilFurtherNotice:
 				return bookings.MoveRoom{Room: s.d.ID, To: core.RoomPaused}
 			case noLonger:
-				return rooms.OpenDates{Room: s.d.ID, Ranges: nights}
+				return rooms.OpenDates{Room: s.d.ID, Ranges: withheld}
 			}
-			return rooms.BlockDates{Room: s.d.ID, Ranges: nights}
+			return rooms.BlockDates{Room: s.d.ID, Ranges: []core.Range{{From: ui.DateIn(from), To: ui.DateIn(to)}}}
 		},
 	}.Show(s.desk)
 }
@@ -67,9 +67,9 @@ func (s *screen) withhold() {
 func (s *screen) effectOfWithholding() string {
 	effect := "Bookings that they have already accepted will not change. The host will see this in Settle, and can undo it."
 	now := core.InstantOf(s.desk.Now())
-	isUnanswered := func(b *core.Booking) bool { return b.StateAt(now) == core.StateRequested && b.Consent.IsZero() }
+	isUnanswered := func(b *core.Booking) bool { return b.StateAt(now) == core.StateRequested && !b.Answered() }
 	if slices.ContainsFunc(s.d.Bookings, isUnanswered) {
-		effect += " They also have a request that is not answered. Ask them about it, and record their answer in Requests."
+		effect += " They have not answered a request yet. Ask them about it, and record their answer in Requests."
 	}
 	return effect
 }

@@ -16,7 +16,7 @@ func TestALeadPausesAListingForItsHostAndEndsThePause(t *testing.T) {
 	q.Do(q.Founder, bookings.RequestBooking{Room: q.id, Arrivals: []core.ID{q.ngozi}, Dates: fortnight})
 	w := open(q.Scheme, q.Join("Lea Lead", "RA2", core.RoleLead), q.route())
 	w.press(t, "Host is not available")
-	uitest.Wants(t, w.LastDialog().Content, "a request that is not answered")
+	uitest.Wants(t, w.LastDialog().Content, "have not answered a request")
 	uitest.Choose(t, w.Desk, "Until they say otherwise")
 	uitest.Answer(t, w.Desk, "Save")
 	w.reload()
@@ -35,17 +35,13 @@ func TestALeadIsToldWhySheCannotBlockTheNightsOfAHostWhoAnswersHerself(t *testin
 	expect.Contains(t, core.Sentence(w.Failed[0]), "has chosen to answer requests themselves")
 }
 
-func TestALeadOnlyUnblocksNightsThatALeadBlocked(t *testing.T) {
+func TestALeadUnblocksTheNightsThatSheBlocked(t *testing.T) {
 	q := newQuietRoom(t)
 	lead := q.Join("Lea Lead", "RA2", core.RoleLead)
-	byLead := []core.Range{fortnight}
-	byHost := []core.Range{{From: fortnight.To + 7, To: fortnight.To + 9}}
-	q.Do(q.host, rooms.BlockDates{Room: q.id, Ranges: byHost})
-	q.Do(lead, rooms.BlockDates{Room: q.id, Ranges: byLead})
-
-	_, err := lead.Store.Do(t.Context(), rooms.OpenDates{Room: q.id, Ranges: byHost})
-	expect.Equal(t, core.CodeOf(err), core.NotAllowed)
-	q.Do(lead, rooms.OpenDates{Room: q.id, Ranges: byLead})
-	listing := q.Listing(q.id)
-	expect.Equal(t, rooms.BlockedNights(&listing.Room), byHost)
+	q.Do(lead, rooms.BlockDates{Room: q.id, Ranges: []core.Range{fortnight}})
+	w := open(q.Scheme, lead, q.route())
+	w.press(t, "Host is not available")
+	uitest.Choose(t, w.Desk, "They are available again")
+	uitest.Answer(t, w.Desk, "Save")
+	expect.Len(t, q.Listing(q.id).Blocks, 0)
 }

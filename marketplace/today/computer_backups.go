@@ -84,7 +84,7 @@ func (r *reader) findBackupTasks() {
 // removeOldText has no button until this computer has caught up, because it cannot read the old one's shared files.
 func (r *reader) removeOldText(old core.DeviceID) text {
 	restored := "You restored the backup of " + r.nameOf(r.me.Person) + " from computer " + shortID(old) + ", which still has access. " +
-		"If that is not you, do not remove it. Close Settle, and ask IT to restore your own backup with settlectl restore."
+		"If that is not you, leave it and ask IT to restore your own backup instead (settlectl restore)."
 	if r.awaitsColleague() {
 		return text{
 			title: "Remove your old computer once this one is up to date",

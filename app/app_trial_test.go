@@ -20,8 +20,8 @@ import (
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/nights"
 	"settle.example/settle/marketplace/rooms"
-	"settle.example/settle/marketplace/rooms/offering"
 	"settle.example/settle/marketplace/safety"
+	"settle.example/settle/marketplace/signup/offering"
 	"settle.example/settle/marketplace/today"
 )
 

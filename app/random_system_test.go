@@ -374,7 +374,7 @@ func (u *randomUser) changeElsewhere() {
 		bookings.MarkLeft{Booking: booking, On: today, Reason: reason},
 		bookings.WriteLetter{About: booking, Text: pick(u, randomPastes)},
 		rooms.BlockDates{Room: room, Ranges: []core.Range{nights}},
-		bookings.MoveRoom{Room: room, To: core.RoomPaused},
+		rooms.SetListingState{Room: room, To: core.RoomPaused},
 		volunteers.AskVolunteer{Offer: id("{offer}"), Arrival: arrival},
 		volunteers.AnswerPairing{Pairing: pairing, Accept: true},
 		volunteers.TakeBackPairing{Pairing: pairing, Reason: reason},

@@ -22,8 +22,9 @@ import (
 	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/notice"
 	"settle.example/settle/marketplace/payment"
-	"settle.example/settle/marketplace/rooms/offering"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/safety"
+	"settle.example/settle/marketplace/signup/offering"
 	"settle.example/settle/marketplace/sqlite/storetest"
 	"settle.example/settle/marketplace/today"
 )
@@ -90,7 +91,7 @@ func TestAnyLeadTakesDownANewHostAndRoom(t *testing.T) {
 	tasks := lea.open(ui.To(ui.PageHome).Set("tasks", "all"))
 	uitest.Wants(t, tasks, "Hazel Trent is waiting for a coordinator")
 	uitest.Lacks(t, tasks, "Publish the room")
-	_, err := h.lea.Do(t.Context(), bookings.MoveRoom{Room: room, To: core.RoomLive})
+	_, err := h.lea.Do(t.Context(), rooms.SetListingState{Room: room, To: core.RoomLive})
 	expect.Contains(t, core.Sentence(err), "until its host has been added")
 	uitest.Lacks(t, h.workingDesk(h.otto).open(ui.ToID(ui.PageRoom, room)), "Hazel", "900321", "Invented Lane")
 

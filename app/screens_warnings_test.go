@@ -27,6 +27,7 @@ import (
 	"settle.example/settle/marketplace/diary"
 	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/marketplace/sqlite/storetest"
@@ -344,7 +345,7 @@ func newHosting(t *testing.T, program string) *hosting {
 	h.cai = firstOf[guests.ArrivalRow](t)(h.cora.Arrivals(t.Context(), guests.ArrivalFilter{Text: "Cai"})).Arrival
 	h.booking, h.accepted = h.accept(h.guest, placingNights.From), h.accept(h.bea, placingNights.From+10)
 	h.do(bookings.ConfirmBooking{Booking: h.booking})
-	h.do(bookings.MoveRoom{Room: h.second, To: core.RoomPaused})
+	h.do(rooms.SetListingState{Room: h.second, To: core.RoomPaused})
 	h.do(members.ChangeRoles{Person: room.HostPerson(), Org: "RA2", Roles: core.RoleHost | core.RoleVolunteer | core.RoleLead})
 	h.offer = h.do(volunteers.MakeOffer{Facts: core.OfferFacts{Kind: core.OfferBuddy, Volunteer: room.HostPerson(), Capacity: 3}}).Began[0]
 	h.paired = h.do(volunteers.AskVolunteer{Offer: h.offer, Arrival: h.guest}).Began[0]

@@ -16,7 +16,7 @@ import (
 
 // emailOf is empty for some names, so that some people have no email address.
 func emailOf(name string) string {
-	email, _ := command.CheckEmail(strings.ToLower(strings.ReplaceAll(name, " ", ".")) + "@example.org")
+	email, _ := members.CheckEmail(strings.ToLower(strings.ReplaceAll(name, " ", ".")) + "@example.org")
 	return email
 }
 

@@ -3,7 +3,6 @@ package demo
 import (
 	"math"
 
-	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/rooms"
@@ -230,7 +229,7 @@ func (s *stage) safety(vouchedBy string) rooms.RoomSafety {
 // listings schedules changes to some listings and calendars.
 func (s *stage) listings() {
 	move := func(day int, key string, to core.RoomState, why core.Reason) {
-		s.founderActs(day, 11, func() command.Command { return bookings.MoveRoom{Room: s.rooms[key].id, To: to, Reason: why} }, nil)
+		s.founderActs(day, 11, func() command.Command { return rooms.SetListingState{Room: s.rooms[key].id, To: to, Reason: why} }, nil)
 	}
 	move(-100, "m2", core.RoomRetired, core.ReasonOther)
 	move(-40, "m9", core.RoomPaused, core.ReasonOther)

@@ -153,7 +153,7 @@ func (w *world) possible(m *machine) (can []command.Command) {
 		can = append(can,
 			amend.EraseSubject{Subject: pick(w, arrivals).ID}, amend.EraseSubject{Subject: pick(w, listed).ID},
 			amend.ErasePerson{Person: who},
-			bookings.MoveRoom{Room: pick(w, listed).ID, To: core.RoomSuspended, Reason: core.ReasonNotSuitable})
+			rooms.SetListingState{Room: pick(w, listed).ID, To: core.RoomSuspended, Reason: core.ReasonNotSuitable})
 	}
 	return can
 }
@@ -174,9 +174,9 @@ func (w *world) ofHost(m *machine, r *core.Room) []command.Command {
 		rooms.HandKeeper{Room: r.ID, To: to},
 		rooms.HandKeeper{Room: r.ID, To: w.any().id()},
 		rooms.PriceRoom{Room: r.ID, Week: 10000 + core.Pence(w.Rand().IntN(3000))},
-		bookings.MoveRoom{Room: r.ID, To: core.RoomPaused},
-		bookings.MoveRoom{Room: r.ID, To: core.RoomLive},
-		bookings.MoveRoom{Room: r.ID, To: core.RoomLive},
+		rooms.SetListingState{Room: r.ID, To: core.RoomPaused},
+		rooms.SetListingState{Room: r.ID, To: core.RoomLive},
+		rooms.SetListingState{Room: r.ID, To: core.RoomLive},
 		rooms.ReconfirmRoom{Room: r.ID},
 	}
 }

@@ -13,7 +13,11 @@ import (
 
 func (view) Statements(string) ([]command.Statement, error) { return nil, nil }
 func (view) Messages(core.ID) ([]*core.Entry, error)        { return nil, nil }
-func (v view) Index() command.Index                         { return index{view: v} }
+
+func (v view) Index() command.Index {
+	assumeNone := func(markettest.Subject) bool { return true }
+	return index{view: v, Stubs: markettest.Stubs{HasNone: assumeNone}}
+}
 
 // index finds only offers and arrivals, because these runs are about keepers and sharing.
 type index struct {

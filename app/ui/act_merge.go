@@ -6,16 +6,15 @@ import (
 
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/internal/written"
 	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/amend/merge"
 	"settle.example/settle/marketplace/caution"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/members/merge"
 )
 
 // withChoices returns nil for a command that does not merge records.
-func withChoices(c command.Command, choices *written.MergeChoices) command.Command {
+func withChoices(c command.Command, choices *amend.MergeChoices) command.Command {
 	switch c := c.(type) {
 	case amend.SamePerson:
 		c.Choices = choices
@@ -40,10 +39,10 @@ type merging struct {
 }
 
 // compare runs the merge once all its differences have been shown. A colleague may change a record while they are.
-func (m merging) compare(shown []written.MergeDifference, keep map[string]string) {
+func (m merging) compare(shown []amend.MergeDifference, keep map[string]string) {
 	work := m.shell.o.Work
 	work.Start(func(ctx context.Context) {
-		var trial written.MergeChoices
+		var trial amend.MergeChoices
 		err := m.source.WithView(ctx, func(v command.View) error {
 			_, err := withChoices(m.command, &trial).Decide(v)
 			return err
@@ -53,7 +52,7 @@ func (m merging) compare(shown []written.MergeDifference, keep map[string]string
 			case err != nil:
 				m.failed(err)
 			case len(trial.Found) == 0 || slices.Equal(trial.Found, shown):
-				m.run(withChoices(m.command, &written.MergeChoices{Keep: keep}))
+				m.run(withChoices(m.command, &amend.MergeChoices{Keep: keep}))
 			default:
 				m.ask(trial.Found)
 			}
@@ -61,7 +60,7 @@ func (m merging) compare(shown []written.MergeDifference, keep map[string]string
 	})
 }
 
-func (m merging) ask(all []written.MergeDifference) {
+func (m merging) ask(all []amend.MergeDifference) {
 	title, keep := "Check the details that are different", map[string]string{}
 	content := xwidget.VBox(look.Space16)
 	for _, d := range all {

@@ -5,6 +5,7 @@ import (
 	"settle.example/settle/marketplace/amend"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 )
 
 // AskContact asks a new member how to reach them. They can skip it.
@@ -17,7 +18,7 @@ func AskContact(desk Desk) {
 		Body:   "You only need to enter these details once. Only you, your trust’s leads and the coordinators can see them. " + phoneShared(desk.Me()),
 		Fields: []*xwidget.Field{emailField, xwidget.NewField("Phone (optional)", "", phone)},
 		Command: func() command.Command {
-			if _, err := command.CheckEmail(email.Text()); err != nil {
+			if _, err := members.CheckEmail(email.Text()); err != nil {
 				emailField.SetError(core.Sentence(err))
 				return nil
 			}

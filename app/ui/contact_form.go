@@ -85,7 +85,7 @@ func contactForm(desk Desk, was members.ContactDetails, name string) ActForm {
 		}
 	}
 	f.Command = func() command.Command {
-		if _, err := command.CheckEmail(email.Text()); err != nil {
+		if _, err := members.CheckEmail(email.Text()); err != nil {
 			emailField.SetError(core.Sentence(err))
 			return nil
 		}

@@ -12,8 +12,8 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms"
 )
 
 func TestToastOffersUndo(t *testing.T) {
@@ -175,7 +175,7 @@ func (b *bench) typeIn(s string) {
 
 func TestARefusedActIsReportedOnce(t *testing.T) {
 	b := newBench(t, core.RoleVolunteer, ui.InlineWork())
-	b.Act(bookings.MoveRoom{Room: b.scheme.Room(b.scheme.Member("Hana Host")), To: core.RoomPaused}, "Room paused.", nil)
+	b.Act(rooms.SetListingState{Room: b.scheme.Room(b.scheme.Member("Hana Host")), To: core.RoomPaused}, "Room paused.", nil)
 	expect.Lacks(t, b.all(), "Room paused.")
 	expect.Equal(t, strings.Count(b.all(), "The host has not claimed this room yet"), 1, b.all())
 }

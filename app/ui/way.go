@@ -19,8 +19,8 @@ import (
 	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/privacy/accesslog"
+	"settle.example/settle/marketplace/privacy/giveaway"
 	"settle.example/settle/marketplace/rooms"
-	"settle.example/settle/marketplace/rooms/giveaway"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/volunteers"
 	"settle.example/settle/marketplace/volunteers/match"
@@ -200,7 +200,7 @@ func question(w command.Way) (Question, bool) {
 		q.Body = "This volunteer will no longer help this person. Settle will look for another volunteer."
 	case bookings.WithdrawBooking:
 		q.Body = "The host will see that the request has been withdrawn, but they will not see why."
-	case bookings.MoveRoom:
+	case rooms.SetListingState:
 		q.Verb = "Suspend room"
 		q.Body = fmt.Sprintf("The host will see that the room has been suspended, with the reason “%s”. "+
 			"If a guest is staying there, make sure that they are safe first.", c.Reason.Label())
@@ -314,7 +314,7 @@ func doneToast(c command.Command) string {
 		return "The task has been marked as read."
 	case bookings.WithdrawBooking:
 		return "The request has been withdrawn."
-	case bookings.MoveRoom:
+	case rooms.SetListingState:
 		if c.To == core.RoomSuspended {
 			return "The room has been suspended."
 		}

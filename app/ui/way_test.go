@@ -13,6 +13,7 @@ import (
 	"settle.example/settle/marketplace/computer"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/safety"
 )
 
@@ -65,14 +66,14 @@ func TestAnUndatedDepartureAsksForTheDateAndGivesNoReason(t *testing.T) {
 func TestWaysThatTheHostWillNoticeAskFirst(t *testing.T) {
 	for _, c := range []command.Command{
 		bookings.WithdrawBooking{Booking: core.ID{7}},
-		bookings.MoveRoom{Room: core.ID{7}, To: core.RoomSuspended, Reason: core.ReasonOther},
+		rooms.SetListingState{Room: core.ID{7}, To: core.RoomSuspended, Reason: core.ReasonOther},
 	} {
 		d := pressWay(t, command.Way{Label: "Do it", Do: c})
 		if len(d.Done) > 0 || len(d.Asked) != 1 || !strings.Contains(d.Asked[0].Body, "The host will see") {
 			t.Errorf("%T: did %v, and asked %v", c, d.Done, d.Asked)
 		}
 	}
-	paused := pressWay(t, command.Way{Label: "Pause listing", Do: bookings.MoveRoom{To: core.RoomPaused}})
+	paused := pressWay(t, command.Way{Label: "Pause listing", Do: rooms.SetListingState{To: core.RoomPaused}})
 	expect.Len(t, paused.Done, 1)
 }
 

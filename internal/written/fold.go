@@ -113,3 +113,8 @@ func hasInitials(folded, word string) bool {
 	const most = 4
 	return len(word) <= most && strings.Contains(" "+folded+" ", " "+strings.Join(strings.Split(word, ""), " ")+" ")
 }
+
+// SameText ignores case and spaces, so that "BA 118" is "ba118".
+func SameText(a, b string) bool {
+	return strings.EqualFold(strings.Join(strings.Fields(a), ""), strings.Join(strings.Fields(b), ""))
+}

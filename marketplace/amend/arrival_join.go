@@ -43,7 +43,7 @@ func handOverPairing(o *core.Offer, p *core.Pairing, to core.ID) core.Draft {
 // chose otherwise. The other arrival is closed and linked to it, and its requests for rooms are withdrawn.
 type SamePerson struct {
 	Arrival, Other core.ID
-	Choices        *written.MergeChoices // optional
+	Choices        *MergeChoices // optional
 }
 
 // Decide implements [command.Command].
@@ -94,7 +94,7 @@ func (c SamePerson) Decide(v command.View) ([]core.Draft, error) {
 }
 
 // compareTerms names the terms that stay behind with the other record.
-func (t Twin) compareTerms(v command.View, gone Twin, choices *written.MergeChoices) error {
+func (t Twin) compareTerms(v command.View, gone Twin, choices *MergeChoices) error {
 	if gone.bookings == nil {
 		return nil
 	}
@@ -117,7 +117,7 @@ func (t Twin) ownTerms(facts bookings.PaymentFacts) string {
 }
 
 // adoptPayer keeps what a list said of the other record, unless a host may already have been told who pays.
-func (t Twin) adoptPayer(v command.View, gone Twin, choices *written.MergeChoices) ([]core.Draft, error) {
+func (t Twin) adoptPayer(v command.View, gone Twin, choices *MergeChoices) ([]core.Draft, error) {
 	if t.Facts.Org != gone.Facts.Org {
 		return nil, nil
 	}
@@ -141,7 +141,7 @@ func (t Twin) adoptPayer(v command.View, gone Twin, choices *written.MergeChoice
 		}
 		return nil, err
 	}
-	payer := written.PickValue(choices, label, last, first, words)
+	payer := PickValue(choices, label, last, first, words)
 	if payer == own {
 		return nil, err
 	}
@@ -159,7 +159,7 @@ func includesName(p core.Personal, of core.Personal) bool {
 }
 
 // adoptPlan moves the other record's journey, outside arrangements and volunteers to this one.
-func (t Twin) adoptPlan(v command.View, gone Twin, choices *written.MergeChoices) ([]core.Draft, error) {
+func (t Twin) adoptPlan(v command.View, gone Twin, choices *MergeChoices) ([]core.Draft, error) {
 	if hidden, err := arrivals.HidesConfidences(v, &gone.Journey); err != nil || hidden {
 		return nil, cmp.Or(err, error(core.Errorf(core.Refused,
 			"You cannot merge these records, because one has private answers or steps that you cannot see. "+

@@ -6,7 +6,6 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/internal/written"
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
@@ -18,18 +17,18 @@ type journeyMerge struct {
 	v       command.View
 	kept    *core.Arrival
 	other   *core.JourneyLog
-	choices *written.MergeChoices
+	choices *MergeChoices
 	drafts  []core.Draft
 	err     error // the first
 }
 
 // adoptJourney keeps what this record says, unless the user chose otherwise.
-func adoptJourney(v command.View, a *core.Arrival, other *core.JourneyLog, choices *written.MergeChoices) ([]core.Draft, error) {
+func adoptJourney(v command.View, a *core.Arrival, other *core.JourneyLog, choices *MergeChoices) ([]core.Draft, error) {
 	m := journeyMerge{v: v, kept: a, other: other, choices: choices}
 	m.team()
 	m.answers()
 	m.ticks()
-	if home := written.PickValue(choices, "Next home", a.Journey.Home, other.Home, inShort); home != a.Journey.Home {
+	if home := PickValue(choices, "Next home", a.Journey.Home, other.Home, inShort); home != a.Journey.Home {
 		m.drafts = append(m.drafts, core.Draft{Fact: &core.NextHomePlanned{Arrival: a.ID, Home: home}})
 	}
 	return m.drafts, m.err
@@ -85,11 +84,11 @@ func (m *journeyMerge) answers() {
 			_, text := arrivals.DescribeField(field, value)
 			return text
 		}
-		if text := own.Texts[field]; written.PickValue(m.choices, arrivals.FieldLabels[field], text, other.Texts[field], words) == text {
+		if text := own.Texts[field]; PickValue(m.choices, arrivals.FieldLabels[field], text, other.Texts[field], words) == text {
 			staying = append(staying, field)
 		}
 	}
-	buddy := written.PickValue(m.choices, "Would like a buddy", own.Buddy, other.Buddy, core.Wish.Label)
+	buddy := PickValue(m.choices, "Would like a buddy", own.Buddy, other.Buddy, core.Wish.Label)
 	for _, o := range m.other.Answers {
 		m.again(o, &core.AnswersGiven{Arrival: m.kept.ID, Buddy: buddy}, staying...)
 	}
@@ -109,7 +108,7 @@ func (m *journeyMerge) ticks() {
 		if arrivals.CountingTick([]core.Authored[core.StepTicked]{ours, theirs}, core.Told{}).Ref == ours.Ref {
 			usual, second = second, usual
 		}
-		keepsOurs := written.PickValue(m.choices, arrivals.DayLabel(day), usual, second, core.Date.Long) == ours.Fact.On
+		keepsOurs := PickValue(m.choices, arrivals.DayLabel(day), usual, second, core.Date.Long) == ours.Fact.On
 		for _, t := range other[day] {
 			leftOut[t.Ref] = keepsOurs
 		}

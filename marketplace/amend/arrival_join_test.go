@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/internal/written"
 	"settle.example/settle/marketplace/amend"
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/bookings"
@@ -42,7 +41,7 @@ func TestAMergeKeepsOneWholeLanding(t *testing.T) {
 					r.Personal = core.Personal{Given: "Bea", Family: "Cruz", Flight: l.flight}
 				})
 			}
-			merge := amend.SamePerson{Arrival: add(first, "other"), Other: add(c.second, "nurse"), Choices: &written.MergeChoices{}}
+			merge := amend.SamePerson{Arrival: add(first, "other"), Other: add(c.second, "nurse"), Choices: &amend.MergeChoices{}}
 			w.Founder.Do(arrivals.EditPersonal{Arrival: merge.Arrival, Edit: func(p *core.Personal) { p.Phone = "07700 900303" }})
 			kept := w.Arrival(w.Founder.Do(merge).Subjects[0])
 			opened, err := kept.Opened(w.Founder.View().Opened)
@@ -72,8 +71,8 @@ func TestEitherValueCanBeChosenInAMerge(t *testing.T) {
 			lead.Do(arrivals.TickStep{Arrival: id, Step: core.DayChildren, State: core.StepPlanned, On: day + 9})
 			return id
 		}
-		compare := func(a, b core.ID) []written.MergeDifference {
-			var trial written.MergeChoices
+		compare := func(a, b core.ID) []amend.MergeDifference {
+			var trial amend.MergeChoices
 			_, err := amend.SamePerson{Arrival: a, Other: b, Choices: &trial}.Decide(lead.View())
 			expect.NoError(t, err)
 			return trial.Found
@@ -83,7 +82,7 @@ func TestEitherValueCanBeChosenInAMerge(t *testing.T) {
 			keep[d.Label] = []string{min(d.Kept, d.Dropped), max(d.Kept, d.Dropped)}[chosen] // the first record's values sort first
 		}
 		expect.Equal(t, len(keep), 9, keep)
-		kept := lead.Do(amend.SamePerson{Arrival: first, Other: second, Choices: &written.MergeChoices{Keep: keep}}).Subjects[0]
+		kept := lead.Do(amend.SamePerson{Arrival: first, Other: second, Choices: &amend.MergeChoices{Keep: keep}}).Subjects[0]
 		expect.Len(t, compare(kept, add(chosen)), 0, "it now equals the chosen record")
 	}
 }
@@ -97,9 +96,9 @@ func TestAMergeNamesPaymentTermsThatItDrops(t *testing.T) {
 	lead.Do(bookings.CancelBooking{Booking: cancelled, Side: core.SideGuest})
 	lead.Booked(lead, room, second, w.Stay(60, 28))
 
-	var choices written.MergeChoices
+	var choices amend.MergeChoices
 	lead.Do(amend.SamePerson{Arrival: first, Other: second, Choices: &choices})
-	want := written.MergeDifference{Label: "Payment terms", Kept: "the usual terms", Dropped: "the trust pays for up to 20 nights", Fixed: true}
+	want := amend.MergeDifference{Label: "Payment terms", Kept: "the usual terms", Dropped: "the trust pays for up to 20 nights", Fixed: true}
 	expect.Equal(t, slices.Contains(choices.Found, want), true, choices.Found)
 }
 

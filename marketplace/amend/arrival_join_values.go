@@ -14,7 +14,7 @@ import (
 )
 
 // mergedWith returns the change that gives t the values of both records.
-func (t Twin) mergedWith(gone Twin, ref *assets.Reference, choices *written.MergeChoices) arrivals.ChangeArrival {
+func (t Twin) mergedWith(gone Twin, ref *assets.Reference, choices *MergeChoices) arrivals.ChangeArrival {
 	last, first := t, gone
 	if first.written > last.written {
 		last, first = first, last
@@ -49,27 +49,27 @@ func aliasAfterMerge(facts core.ArrivalFacts, records ...Twin) string {
 	return facts.Alias()
 }
 
-func mergedFacts(f core.ArrivalFacts, other core.ArrivalFacts, ref *assets.Reference, choices *written.MergeChoices) core.ArrivalFacts {
-	f.Group = written.PickValue(choices, "Staff group", f.Group, other.Group, func(group string) string {
+func mergedFacts(f core.ArrivalFacts, other core.ArrivalFacts, ref *assets.Reference, choices *MergeChoices) core.ArrivalFacts {
+	f.Group = PickValue(choices, "Staff group", f.Group, other.Group, func(group string) string {
 		if group == core.GroupOther { // which is what a list without professions gives
 			return ""
 		}
 		return ref.StaffGroupLabel(group)
 	})
-	f.Site = written.PickValue(choices, "Workplace", f.Site, other.Site, func(code string) string {
+	f.Site = PickValue(choices, "Workplace", f.Site, other.Site, func(code string) string {
 		site, _ := ref.Workplace(code)
 		return JoinKnown(cmp.Or(site.Name, code), site.Postcode)
 	})
-	f.Route = written.PickValue(choices, "Recruitment route", f.Route, other.Route, core.Route.Label)
-	f.Nights = written.PickValue(choices, "Nights needed", f.Nights, other.Nights, strconv.Itoa)
-	f.Budget = written.PickValue(choices, "Budget", f.Budget, other.Budget, core.Pence.Week)
+	f.Route = PickValue(choices, "Recruitment route", f.Route, other.Route, core.Route.Label)
+	f.Nights = PickValue(choices, "Nights needed", f.Nights, other.Nights, strconv.Itoa)
+	f.Budget = PickValue(choices, "Budget", f.Budget, other.Budget, core.Pence.Week)
 	f.Needs |= other.Needs
 	f.Languages = JoinLanguages(f.Languages, other.Languages, choices)
 	return f
 }
 
 // JoinLanguages returns the languages of both records, as many as fit. It reports the rest as dropped.
-func JoinLanguages(own, other []string, choices *written.MergeChoices) []string {
+func JoinLanguages(own, other []string, choices *MergeChoices) []string {
 	all := slices.Clone(own)
 	for _, language := range other {
 		if !slices.Contains(all, language) {
@@ -81,7 +81,7 @@ func JoinLanguages(own, other []string, choices *written.MergeChoices) []string 
 	return all[:n]
 }
 
-func mergedPersonal(p core.Personal, other core.Personal, choices *written.MergeChoices) core.Personal {
+func mergedPersonal(p core.Personal, other core.Personal, choices *MergeChoices) core.Personal {
 	p.Email = choices.Text("Email", p.Email, other.Email)
 	p.Phone = choices.Text("Phone", p.Phone, other.Phone)
 	if p.MeeterWords()+other.MeeterWords() != "" {
@@ -89,7 +89,7 @@ func mergedPersonal(p core.Personal, other core.Personal, choices *written.Merge
 		other.SetPickup(p)
 	}
 	if conflict(p.Taxi, other.Taxi) { // one firm must not get the other's number
-		taxi := written.PickValue(choices, "Taxi", &p, &other, (*core.Personal).TaxiWords)
+		taxi := PickValue(choices, "Taxi", &p, &other, (*core.Personal).TaxiWords)
 		p.Taxi, p.TaxiPhone = taxi.Taxi, taxi.TaxiPhone
 	} else {
 		p.Taxi = cmp.Or(p.Taxi, other.Taxi)
@@ -101,7 +101,7 @@ func mergedPersonal(p core.Personal, other core.Personal, choices *written.Merge
 		if words(&p) == "" {
 			kept = &other
 		} else if conflict(words(&p), words(&other)) {
-			kept = written.PickValue(choices, "Named "+kind.String(), &p, &other, words)
+			kept = PickValue(choices, "Named "+kind.String(), &p, &other, words)
 		}
 		name, phone := kept.Helper(kind)
 		p.SetHelper(kind, name, phone)
@@ -114,11 +114,11 @@ func mergedPersonal(p core.Personal, other core.Personal, choices *written.Merge
 }
 
 // mergedPickup returns the record whose pickup stays, so that a colleague never gets someone else's number.
-func mergedPickup(p core.Personal, other core.Personal, choices *written.MergeChoices) core.Personal {
+func mergedPickup(p core.Personal, other core.Personal, choices *MergeChoices) core.Personal {
 	words := func(p *core.Personal) string { return cmp.Or(p.TaxiWords(), p.MeeterWords()) }
 	switch {
 	case conflict(words(&p), words(&other)):
-		return *written.PickValue(choices, "Who will meet them", &p, &other, words)
+		return *PickValue(choices, "Who will meet them", &p, &other, words)
 	case words(&p) == "":
 		return other
 	}
@@ -127,14 +127,14 @@ func mergedPickup(p core.Personal, other core.Personal, choices *written.MergeCh
 
 // mergedName returns the record whose name stays, and the other name unless it is only a shorter form. A record usually
 // keeps the name that its list uses, so that a later import recognises both.
-func mergedName(p core.Personal, other core.Personal, choices *written.MergeChoices) (kept core.Personal, dropped string) {
+func mergedName(p core.Personal, other core.Personal, choices *MergeChoices) (kept core.Personal, dropped string) {
 	whole := func(p core.Personal) string { return strings.TrimSpace(p.Given + " " + p.Family) }
 	switch {
 	case includesName(p, other):
 		return p, ""
 	case includesName(other, p):
 		return other, ""
-	case written.PickValue(choices, "Name", p, other, whole) == other:
+	case PickValue(choices, "Name", p, other, whole) == other:
 		return other, whole(p)
 	}
 	return p, whole(other)
@@ -147,13 +147,13 @@ type flightPlan struct {
 }
 
 // landingWith prefers the landing that was recorded last, whatever else has been saved since.
-func (t Twin) landingWith(gone Twin, choices *written.MergeChoices) flightPlan {
+func (t Twin) landingWith(gone Twin, choices *MergeChoices) flightPlan {
 	newer := flightPlan{t.Facts.At, t.Facts.Airport, t.Personal.Terminal, t.Personal.Flight}
 	older := flightPlan{gone.Facts.At, gone.Facts.Airport, gone.Personal.Terminal, gone.Personal.Flight}
 	if gone.landingSet > t.landingSet {
 		newer, older = older, newer
 	}
-	return written.PickValue(choices, "Arrival", newer.filledFrom(older), older.filledFrom(newer), flightPlan.words)
+	return PickValue(choices, "Arrival", newer.filledFrom(older), older.filledFrom(newer), flightPlan.words)
 }
 
 func (p flightPlan) filledFrom(other flightPlan) flightPlan {

@@ -68,7 +68,7 @@ func (c SetContact) Drafts(org string, was members.ContactDetails) ([]core.Draft
 		return members.SwitchTo(next != "")
 	}
 	if c.Email != nil {
-		email, err := command.CheckEmail(*c.Email)
+		email, err := members.CheckEmail(*c.Email)
 		if err != nil {
 			return nil, err
 		}

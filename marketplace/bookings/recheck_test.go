@@ -41,7 +41,7 @@ func TestAnObjectionLastsUntilTheLeadAcceptsIt(t *testing.T) {
 			p.SetApproved(false, p.Host, p.Driver)
 		}, command.CauseChanged, command.CauseChanged},
 		"they take no new requests": {change: func(p *fixture.Planned) {
-			p.Host.Do(bookings.MoveRoom{Room: p.RoomIDs()[0], To: core.RoomPaused})
+			p.Host.Do(rooms.SetListingState{Room: p.RoomIDs()[0], To: core.RoomPaused})
 			p.Driver.Do(volunteers.MoveOffer{Offer: p.OfferIDs()[0], To: core.OfferPaused})
 		}},
 		"the home becomes women-only": {room: command.CauseChanged, change: func(p *fixture.Planned) {

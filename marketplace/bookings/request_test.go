@@ -57,9 +57,9 @@ func TestRequestIsRefused(t *testing.T) {
 	m.Lead.Booked(m.Host, twin, m.Lead.Arrival(), m.Dates)
 	elsewhere := m.Founder.Room()
 	paused, draft := m.Host.Room(), m.Host.Room(func(c *rooms.ListRoom) { c.Live = false })
-	m.Host.Do(bookings.MoveRoom{Room: paused, To: core.RoomPaused})
+	m.Host.Do(rooms.SetListingState{Room: paused, To: core.RoomPaused})
 	retired := m.Host.Room()
-	m.Host.Do(bookings.MoveRoom{Room: retired, To: core.RoomRetired})
+	m.Host.Do(rooms.SetListingState{Room: retired, To: core.RoomRetired})
 	fresh, closed, abroad := m.Lead.Arrival(), m.Lead.Arrival(), m.Founder.Arrival()
 	m.Lead.Do(arrivals.CloseArrival{Arrival: closed, Reason: core.ReasonPlansChanged})
 	ask := func(room core.ID, dates core.Range, who ...core.ID) bookings.RequestBooking {

@@ -6,6 +6,8 @@ import (
 
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/rooms"
 )
 
 // Turn says which person or device a booking is waiting for.
@@ -43,17 +45,17 @@ func (t Turn) Sentence(now core.Instant) string {
 		case t.Cover.Do != nil && t.Cover.Say != "" && !t.Keeper.Linked:
 			return "Waiting for another computer. " + t.Cover.Say
 		case t.Cover.Open:
-			return "Waiting for " + t.Keeper.Whereabouts(now) + ". " + t.Cover.Say
+			return "Waiting for " + rooms.KeeperWhereabouts(t.Keeper, now) + ". " + t.Cover.Say
 		case t.Keeper.Revoked:
 			return "The computer that managed this room’s calendar has been removed. " +
 				"Ask your Settle registrar (who manages access) to choose another computer."
 		case t.Keeper.SeenHidden:
 			return "Waiting for " + t.Keeper.Label() + "."
 		case t.Keeper.Hosts && t.HostHere:
-			return "Waiting for your other computer" + command.LastSeenWords(now, t.Keeper.Seen, t.Keeper.Linked) + ". " +
+			return "Waiting for your other computer" + members.LastSeenWords(now, t.Keeper.Seen, t.Keeper.Linked) + ". " +
 				"It manages this room’s calendar. Your answer is saved, and will take effect when that computer connects."
 		}
-		return "Waiting for " + t.Keeper.Label() + command.LastSeenWords(now, t.Keeper.Seen, t.Keeper.Linked) + "."
+		return "Waiting for " + t.Keeper.Label() + members.LastSeenWords(now, t.Keeper.Seen, t.Keeper.Linked) + "."
 	case core.WaitsForHost:
 		if t.Overtaken {
 			return "This request cannot be accepted, because someone else has booked or reserved the room for some or all of these nights."
@@ -76,7 +78,7 @@ func (t Turn) Sentence(now core.Instant) string {
 		case t.HostSeen.IsZero():
 			return waiting
 		}
-		return waiting + " Their computer was" + strings.TrimPrefix(command.LastSeenWords(now, t.HostSeen, false), ",") + "."
+		return waiting + " Their computer was" + strings.TrimPrefix(members.LastSeenWords(now, t.HostSeen, false), ",") + "."
 	}
 	return ""
 }

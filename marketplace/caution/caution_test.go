@@ -12,8 +12,8 @@ import (
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/markettest"
+	"settle.example/settle/marketplace/privacy/giveaway"
 	"settle.example/settle/marketplace/rooms"
-	"settle.example/settle/marketplace/rooms/giveaway"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/volunteers"
 )
@@ -28,6 +28,7 @@ type scene struct {
 
 func newScene(t *testing.T, hostRoles core.Roles) *scene {
 	s := &scene{World: markettest.NewWorld(t)}
+	s.AssumeNo(markettest.Ties, markettest.Notes)
 	s.lead, s.host = s.Join("Lea Lead", "RA2", core.RoleLead), s.Join("Hana Host", "RA2", hostRoles)
 	s.guest = s.lead.Arrival(func(c *arrivals.RecordArrival) { c.Facts.Needs = core.NeedStepFree | core.NeedHalalKitchen })
 	s.room = s.host.Room()

@@ -8,7 +8,7 @@ import (
 	"settle.example/settle/internal/written"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/rooms"
-	"settle.example/settle/marketplace/rooms/offering"
+	"settle.example/settle/marketplace/signup/offering"
 )
 
 // NewListing is a command that lists a room along with other things, such as its photos.

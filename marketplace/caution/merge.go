@@ -1,9 +1,9 @@
 package caution
 
 import (
+	"settle.example/settle/marketplace/amend/merge"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/members/merge"
 	"settle.example/settle/marketplace/payment"
 )
 

@@ -4,7 +4,7 @@ import (
 	"strings"
 
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/rooms/giveaway"
+	"settle.example/settle/marketplace/privacy/giveaway"
 )
 
 func (c *checker) redacting(drafts []core.Draft) error {

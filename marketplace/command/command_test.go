@@ -20,7 +20,7 @@ func TestUndo(t *testing.T) {
 		do     command.Command
 		undone func() bool
 	}{
-		{"a pause", bookings.MoveRoom{Room: m.RoomID, To: core.RoomPaused}, func() bool { return m.Room(m.RoomID).State == core.RoomLive }},
+		{"a pause", rooms.SetListingState{Room: m.RoomID, To: core.RoomPaused}, func() bool { return m.Room(m.RoomID).State == core.RoomLive }},
 		{"a photo", photo, func() bool { return len(m.Room(m.RoomID).Photos) == 0 }},
 		{"a block", rooms.BlockDates{Room: m.RoomID, Ranges: []core.Range{m.Stay(3, 4)}}, func() bool { return len(m.Room(m.RoomID).Blocks) == 0 }},
 	} {

@@ -163,10 +163,10 @@ type SealedIndex interface {
 	WasErased(entry core.Ref) (bool, error)
 	// UnreadMessages returns those of one booking, oldest first.
 	UnreadMessages(booking core.ID) ([]UnreadMessage, error)
-	// Diary returns the notes that this computer can decrypt, whether or not its user may still read them.
-	Diary() (*Diary, error)
-	// DiaryFrom is Diary without the lines that were stored before a note.
-	DiaryFrom(note core.ID) (*Diary, error)
+	// OpenNotes returns the notes that this computer can decrypt, whether or not its user may still read them.
+	OpenNotes() (*OpenNotes, error)
+	// OpenNotesFrom is OpenNotes without the lines that were stored before a note.
+	OpenNotesFrom(note core.ID) (*OpenNotes, error)
 	// KeptFromNotes returns who must not read the notes on a person's records.
 	KeptFromNotes(records []core.ID) (Exclusion, error)
 }

@@ -93,14 +93,14 @@ type GuestChange struct {
 	Tie // zero for the guest's own record
 }
 
-// Diary is leads' decrypted notes. Its lines never change, so queries can share it.
-type Diary struct {
-	Lines []*DiaryLine
+// OpenNotes is leads' decrypted notes. Its lines never change, so queries can share it.
+type OpenNotes struct {
+	Lines []*OpenNote
 	Book  atomic.Value // where package diary keeps the lines once it has arranged them
 }
 
-// DiaryLine is a decrypted entry: a note or a change.
-type DiaryLine struct {
+// OpenNote is a decrypted entry: a note or a change.
+type OpenNote struct {
 	*core.Entry
 	Org      string
 	Until    core.Date // its last day

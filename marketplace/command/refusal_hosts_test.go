@@ -84,7 +84,7 @@ var roomRefusals = refusals{
 		s.Do(s.Founder, whole).Again()
 	},
 	"Pause the listing first": func(s *fixture.Refusal) {
-		s.No(s.Host, changing(s, func(f *core.RoomFacts) { f.Guards = 0 })).Do(s.Host, bookings.MoveRoom{Room: s.RoomID, To: core.RoomPaused}).Again()
+		s.No(s.Host, changing(s, func(f *core.RoomFacts) { f.Guards = 0 })).Do(s.Host, rooms.SetListingState{Room: s.RoomID, To: core.RoomPaused}).Again()
 	},
 	"Enter the title and description": func(s *fixture.Refusal) {
 		c := changing(s, func(f *core.RoomFacts) { f.GapDays = 1 })
@@ -106,12 +106,12 @@ var roomRefusals = refusals{
 	},
 	"has not claimed this room yet": func(s *fixture.Refusal) { s.No(s.Host, rooms.ReconfirmRoom{Room: unclaimed(s)}).By(s.Founder) },
 	"Only the host can change this room": func(s *fixture.Refusal) {
-		s.No(s.Lead, rooms.ReconfirmRoom{Room: s.RoomID}).May(s.Founder, bookings.MoveRoom{Room: s.RoomID, To: core.RoomSuspended}).By(s.Host)
+		s.No(s.Lead, rooms.ReconfirmRoom{Room: s.RoomID}).May(s.Founder, rooms.SetListingState{Room: s.RoomID, To: core.RoomSuspended}).By(s.Host)
 	},
 	"only they can block dates": func(s *fixture.Refusal) {
 		s.Do(s.Host, fixture.AnswerOwnRequests)
 		away := rooms.BlockDates{Room: s.RoomID, Ranges: []core.Range{s.Stay(200, 7)}}
-		s.No(s.Founder, away).May(s.Founder, bookings.MoveRoom{Room: s.RoomID, To: core.RoomSuspended}).By(s.Host)
+		s.No(s.Founder, away).May(s.Founder, rooms.SetListingState{Room: s.RoomID, To: core.RoomSuspended}).By(s.Host)
 	},
 	"only they can make them available": func(s *fixture.Refusal) {
 		away := []core.Range{s.Stay(200, 7)}
@@ -121,7 +121,7 @@ var roomRefusals = refusals{
 	"can offer the room again for them": func(s *fixture.Refusal) {
 		s.Do(s.Founder, members.RevokeDevice{Device: s.Host.ID})
 		s.No(s.Lead, rooms.ReconfirmRoom{Room: s.RoomID})
-		s.May(s.Founder, bookings.MoveRoom{Room: s.RoomID, To: core.RoomSuspended})
+		s.May(s.Founder, rooms.SetListingState{Room: s.RoomID, To: core.RoomSuspended})
 	},
 	"make the room available again": func(s *fixture.Refusal) {
 		s.AdvanceTo(s.Today() + 320)
@@ -129,7 +129,7 @@ var roomRefusals = refusals{
 	},
 	"Set a rent before you publish": func(s *fixture.Refusal) {
 		draftRoom(s)
-		s.No(s.Host, bookings.MoveRoom{Room: s.RoomID, To: core.RoomLive}).Do(s.Host, rooms.PriceRoom{Room: s.RoomID, Week: 9000}).Again()
+		s.No(s.Host, rooms.SetListingState{Room: s.RoomID, To: core.RoomLive}).Do(s.Host, rooms.PriceRoom{Room: s.RoomID, Week: 9000}).Again()
 	},
 	"until its host has been added": func(s *fixture.Refusal) {
 		s.Later()
@@ -138,12 +138,12 @@ var roomRefusals = refusals{
 		})
 		c.Contact = rooms.RoomContact{HostName: "Una Marsh", Phone: "07700 900321"}
 		s.RoomID = s.Founder.Do(c).Began[0]
-		s.No(s.Founder, bookings.MoveRoom{Room: s.RoomID, To: core.RoomLive}).Do(s.Founder, imports.AddAwaitedHost{Room: s.RoomID})
-		s.May(s.Founder, bookings.MoveRoom{Room: s.RoomID, To: core.RoomPaused})
+		s.No(s.Founder, rooms.SetListingState{Room: s.RoomID, To: core.RoomLive}).Do(s.Founder, imports.AddAwaitedHost{Room: s.RoomID})
+		s.May(s.Founder, rooms.SetListingState{Room: s.RoomID, To: core.RoomPaused})
 	},
 	"First add these details": func(s *fixture.Refusal) {
 		s.RoomID = s.Host.Room(func(l *rooms.ListRoom) { l.Live, l.Safety = false, rooms.RoomSafety{} })
-		s.No(s.Host, bookings.MoveRoom{Room: s.RoomID, To: core.RoomLive}).Do(s.Host, newChecks(s)).Again()
+		s.No(s.Host, rooms.SetListingState{Room: s.RoomID, To: core.RoomLive}).Do(s.Host, newChecks(s)).Again()
 	},
 	"Add the home first": func(s *fixture.Refusal) {
 		c := listing(s, func(*core.RoomFacts) {})
@@ -167,18 +167,18 @@ var roomRefusals = refusals{
 		s.No(s.Host, listing(s, func(f *core.RoomFacts) { f.Home = s.Founder.Home() })).May(s.Host, listing(s, func(f *core.RoomFacts) { f.Home = s.Host.Home() }))
 	},
 	"can suspend a listing": func(s *fixture.Refusal) {
-		s.No(s.Host, bookings.MoveRoom{Room: s.RoomID, To: core.RoomSuspended}).By(s.Founder)
+		s.No(s.Host, rooms.SetListingState{Room: s.RoomID, To: core.RoomSuspended}).By(s.Founder)
 	},
 	"status is already “Live”": func(s *fixture.Refusal) {
-		s.No(s.Host, bookings.MoveRoom{Room: s.RoomID, To: core.RoomLive}).Final()
+		s.No(s.Host, rooms.SetListingState{Room: s.RoomID, To: core.RoomLive}).Final()
 	},
 	"Nobody can request this room, because": func(s *fixture.Refusal) {
-		s.Do(s.Host, bookings.MoveRoom{Room: s.RoomID, To: core.RoomRetired})
-		s.No(s.Founder, bookings.MoveRoom{Room: s.RoomID, To: core.RoomPaused}).Final()
+		s.Do(s.Host, rooms.SetListingState{Room: s.RoomID, To: core.RoomRetired})
+		s.No(s.Founder, rooms.SetListingState{Room: s.RoomID, To: core.RoomPaused}).Final()
 	},
 	"already has a host": func(s *fixture.Refusal) {
 		s.No(s.Join("Jo Marsh", "RTP", core.RoleHost), rooms.ClaimRoom{Room: s.RoomID})
-		s.Do(s.Founder, bookings.MoveRoom{Room: s.RoomID, To: core.RoomSuspended}).May(s.Who, listing(s, func(*core.RoomFacts) {}))
+		s.Do(s.Founder, rooms.SetListingState{Room: s.RoomID, To: core.RoomSuspended}).May(s.Who, listing(s, func(*core.RoomFacts) {}))
 	},
 	"has no host": func(s *fixture.Refusal) {
 		s.No(s.Host, rooms.ClaimRoom{Room: s.Lead.Do(listing(s, func(f *core.RoomFacts) { f.Supply = core.SupplyTrust })).Began[0]}).Final()

@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/amend/merge"
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
@@ -12,7 +13,6 @@ import (
 	"settle.example/settle/marketplace/markettest"
 	"settle.example/settle/marketplace/markettest/fixture"
 	"settle.example/settle/marketplace/members"
-	"settle.example/settle/marketplace/members/merge"
 	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/volunteers"
@@ -117,18 +117,18 @@ var requestRefusals = refusals{
 	},
 	"not been published yet": func(s *fixture.Refusal) { anotherRoom(draftRoom(s).No(s.Lead, s.Request(5, 7))) },
 	"has paused": func(s *fixture.Refusal) {
-		anotherRoom(s.Do(s.Host, bookings.MoveRoom{Room: s.RoomID, To: core.RoomPaused}).No(s.Lead, s.Request(5, 7)))
+		anotherRoom(s.Do(s.Host, rooms.SetListingState{Room: s.RoomID, To: core.RoomPaused}).No(s.Lead, s.Request(5, 7)))
 	},
 	"really lives there now": func(s *fixture.Refusal) {
-		way(s.Do(s.Host, bookings.MoveRoom{Room: s.RoomID, To: core.RoomPaused}).No(s.Lead, s.Request(-3, 7)))
+		way(s.Do(s.Host, rooms.SetListingState{Room: s.RoomID, To: core.RoomPaused}).No(s.Lead, s.Request(-3, 7)))
 	},
 	"has suspended": func(s *fixture.Refusal) {
 		s.OtherArrival = s.ArrivalID // who is booked there
-		anotherRoom(s.Do(s.Founder, bookings.MoveRoom{Room: s.RoomID, To: core.RoomSuspended}).No(s.Lead, s.Request(40, 28)))
+		anotherRoom(s.Do(s.Founder, rooms.SetListingState{Room: s.RoomID, To: core.RoomSuspended}).No(s.Lead, s.Request(40, 28)))
 	},
 	"room is no longer available": func(s *fixture.Refusal) {
 		s.RoomID = s.Host.Room()
-		anotherRoom(s.Do(s.Host, bookings.MoveRoom{Room: s.RoomID, To: core.RoomRetired}).No(s.Lead, s.Request(5, 7)))
+		anotherRoom(s.Do(s.Host, rooms.SetListingState{Room: s.RoomID, To: core.RoomRetired}).No(s.Lead, s.Request(5, 7)))
 	},
 	"host no longer uses Settle": func(s *fixture.Refusal) {
 		s.OtherArrival = s.ArrivalID
@@ -196,7 +196,7 @@ var requestRefusals = refusals{
 var bookingRefusals = refusals{
 	"suspended or its host has left": func(s *fixture.Refusal) {
 		b := accepted(s)
-		s.Do(s.Founder, bookings.MoveRoom{Room: s.RoomID, To: core.RoomSuspended})
+		s.Do(s.Founder, rooms.SetListingState{Room: s.RoomID, To: core.RoomSuspended})
 		s.Command = command.WayIn(s.No(s.Lead, bookings.ConfirmBooking{Booking: b}).Err).Do
 		anotherRoom(s)
 	},
@@ -568,8 +568,8 @@ var undoRefusals = refusals{
 
 var recheckRefusals = refusals{
 	"keep this room, because it is not available": func(s *fixture.Refusal) {
-		s.Do(s.Founder, bookings.MoveRoom{Room: s.RoomID, To: core.RoomSuspended}).No(s.Lead, bookings.KeepRoom{Booking: s.BookingID})
-		s.Do(s.Founder, bookings.MoveRoom{Room: s.RoomID, To: core.RoomLive}).Again()
+		s.Do(s.Founder, rooms.SetListingState{Room: s.RoomID, To: core.RoomSuspended}).No(s.Lead, bookings.KeepRoom{Booking: s.BookingID})
+		s.Do(s.Founder, rooms.SetListingState{Room: s.RoomID, To: core.RoomLive}).Again()
 	},
 	"keep this room, because its host has left": func(s *fixture.Refusal) {
 		s.Do(s.Founder, members.RevokeDevice{Device: s.Host.ID, Reason: core.ReasonLeft}).No(s.Lead, bookings.KeepRoom{Booking: s.BookingID})

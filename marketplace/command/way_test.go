@@ -15,6 +15,7 @@ import (
 
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/markettest"
 	"settle.example/settle/marketplace/markettest/fixture"
 )
 
@@ -44,6 +45,7 @@ func TestNoRefusalLeadsNowhere(t *testing.T) {
 	for words, play := range cases {
 		t.Run(words, func(t *testing.T) {
 			p := fixture.NewPlanned(t)
+			p.AssumeNo(markettest.Departures)
 			s := &fixture.Refusal{Planned: p, T: t, RoomID: p.RoomIDs()[0], OfferID: p.OfferIDs()[0], OtherArrival: p.Lead.Arrival()}
 			play(s)
 			met = append(met, s.Err.Message)

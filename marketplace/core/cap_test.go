@@ -4,7 +4,6 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/markettest"
 	"settle.example/settle/marketplace/markettest/fixture"
@@ -39,7 +38,7 @@ func TestCapThatLosesItsEffect(t *testing.T) {
 	}
 	w.CheckRefold(1, 5)
 	host.Do(rooms.PriceRoom{Room: id, Week: 11000})
-	host.Do(bookings.MoveRoom{Room: id, To: core.RoomLive})
+	host.Do(rooms.SetListingState{Room: id, To: core.RoomLive})
 	if r := w.Room(id); r.State != core.RoomLive || r.Week != 11000 {
 		t.Errorf("priced again the room is %v at %s", r.State, r.Week.Week())
 	}

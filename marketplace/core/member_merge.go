@@ -1,7 +1,7 @@
 package core
 
 // MemberMerged is a statement that a member without a computer is a second record of another member. No fold reads it,
-// so it changes nobody's roles or keys. Package members/merge writes it, and [members.MergesIn] says which ones count.
+// so it changes nobody's roles or keys. Package amend/merge writes it, and [members.MergesIn] says which ones count.
 type MemberMerged struct {
 	Person ID     `cbor:"1,keyasint"`          // the duplicate
 	Into   ID     `cbor:"2,keyasint,omitzero"` // zero undoes the merge

@@ -29,6 +29,7 @@ type crowd struct {
 
 func newCrowd(t *rapid.T, seed uint64) *crowd {
 	m := fixture.NewMarket(t)
+	m.AssumeNo(markettest.Departures)
 	c := &crowd{
 		Rand:     rand.New(rand.NewPCG(seed, 0)),
 		Market:   m,

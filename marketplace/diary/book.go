@@ -35,7 +35,7 @@ const (
 type fields = map[core.Field]string
 
 // Line is a note or a change.
-type Line command.DiaryLine
+type Line command.OpenNote
 
 // id is zero for a field that is missing or malformed.
 func (l *Line) id(field core.Field) core.ID {
@@ -104,7 +104,7 @@ type notebook struct {
 }
 
 // bookOf arranges a diary's lines only once, because the store gives every query the same diary until a note changes.
-func bookOf(notes *command.Diary) *notebook {
+func bookOf(notes *command.OpenNotes) *notebook {
 	if book, arranged := notes.Book.Load().(*notebook); arranged {
 		return book
 	}

@@ -48,7 +48,7 @@ func (d *desk) book() *notebook {
 	if !d.me.Roles.Has(staffRoles) {
 		return &notebook{}
 	}
-	notes, err := d.index.Diary()
+	notes, err := d.index.OpenNotes()
 	if !d.found(err) {
 		return &notebook{}
 	}

@@ -52,7 +52,7 @@ func WithID(v command.View, prefix string) ([]Note, error) {
 // JustAdded is [WithID] for a note that this computer has just written. It does not decrypt the earlier ones.
 func JustAdded(v command.View, id core.ID) ([]Note, error) {
 	return withDesk(v, func(d *desk) []Note {
-		notes, err := d.index.DiaryFrom(id)
+		notes, err := d.index.OpenNotesFrom(id)
 		if !d.found(err) {
 			return nil
 		}

@@ -10,6 +10,7 @@ import (
 	"settle.example/settle/internal/written"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 )
 
 // MaxDescription is the length of the longest description, in characters.
@@ -147,7 +148,7 @@ func (d Details) validate() error {
 func (d Details) endsInTime() bool { return d.LastDay > d.Date && d.LastDay <= d.Date+maxEventDays }
 
 func (it Item) draft(org string) core.Draft {
-	it.Email = command.BareEmail(it.Email)
+	it.Email = members.BareEmail(it.Email)
 	var lines []string
 	for _, f := range it.texts() {
 		lines = append(lines, *f.value)

@@ -91,7 +91,7 @@ func contactFromListings(v command.View, p *core.Person, history []*core.Entry, 
 		if err != nil {
 			return nil, err
 		}
-		if email, _ := command.CheckEmail(typed[core.FieldEmail]); email != "" && !hasEmail { // a listing accepts any text
+		if email, _ := members.CheckEmail(typed[core.FieldEmail]); email != "" && !hasEmail { // a listing accepts any text
 			change.Email = &email
 		}
 		if phone := typed[core.FieldPhone]; phone != "" && !hasPhone {

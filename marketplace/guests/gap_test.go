@@ -12,6 +12,7 @@ import (
 	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/markettest/fixture"
 	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/volunteers"
 )
 
@@ -47,7 +48,7 @@ func TestAPlanThatNoLongerHolds(t *testing.T) {
 		},
 		"the room is suspended": {
 			func(p *fixture.Planned) {
-				p.Founder.Do(bookings.MoveRoom{Room: p.RoomIDs()[0], To: core.RoomSuspended, Reason: core.ReasonSafety})
+				p.Founder.Do(rooms.SetListingState{Room: p.RoomIDs()[0], To: core.RoomSuspended, Reason: core.ReasonSafety})
 			}, core.GapBed, command.CauseSuspended, whole,
 		},
 		"the host has left": {

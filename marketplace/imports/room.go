@@ -63,7 +63,9 @@ type ImportRoom struct {
 }
 
 // Title returns the title from the list, or else a generated one.
-func (c ImportRoom) Title() string { return cmp.Or(c.Words.Title, generatedTitle(&c.Facts, c.Number)) }
+func (c ImportRoom) Title() string {
+	return cmp.Or(c.Words.Title, rooms.GeneratedTitle(&c.Facts, c.Number))
+}
 
 // Decide implements [command.Command].
 func (c ImportRoom) Decide(v command.View) ([]core.Draft, error) {
@@ -358,26 +360,6 @@ func (c ImportRoom) blocks(v command.View, r *core.Room) []core.Draft {
 		ranges = ranges[n:]
 	}
 	return drafts
-}
-
-// generatedTitle generates a title for a room that has none.
-func generatedTitle(f *core.RoomFacts, number string) string {
-	if number != "" {
-		number = " " + number
-	}
-	what := "Room" + number
-	switch {
-	case f.Supply == core.SupplyUniversity:
-		what += " in a university residence"
-	case f.Supply == core.SupplyTrust:
-		what = "Trust-owned room" + number
-	case f.Bathroom == core.BathroomPrivate:
-		what += rooms.OwnBathroom
-	}
-	if f.Outcode == "" {
-		return what
-	}
-	return what + ", " + f.Outcode
 }
 
 // CompareChecks reports whether the list has safety check dates that need Renew, and others that it can never import.

@@ -14,7 +14,7 @@ import (
 
 // TakeRoomDetails drafts the change that gives a room the details of another listing for the same bed. If the room cannot
 // be changed, as when its host manages it, the choices only name what the other listing says.
-func TakeRoomDetails(v command.View, r *core.Room, other *core.Room, choices *written.MergeChoices) ([]core.Draft, error) {
+func TakeRoomDetails(v command.View, r *core.Room, other *core.Room, choices *amend.MergeChoices) ([]core.Draft, error) {
 	_, refusal := takeRoomDetails(v, r, other, nil)
 	if !command.IsRefusal(refusal) {
 		return takeRoomDetails(v, r, other, choices)
@@ -26,9 +26,9 @@ func TakeRoomDetails(v command.View, r *core.Room, other *core.Room, choices *wr
 	return nil, nil
 }
 
-func takeRoomDetails(v command.View, r *core.Room, other *core.Room, choices *written.MergeChoices) ([]core.Draft, error) {
+func takeRoomDetails(v command.View, r *core.Room, other *core.Room, choices *amend.MergeChoices) ([]core.Draft, error) {
 	change := rooms.ChangeRoom{Room: r.ID, Facts: r.Facts.Clone()}
-	if week := written.PickValue(choices, "Rent", r.Week, other.Week, core.Pence.Week); week != r.Week {
+	if week := amend.PickValue(choices, "Rent", r.Week, other.Week, core.Pence.Week); week != r.Week {
 		change.Week = week
 	}
 	if err := takeSealed(v, &change, r, other, choices); err != nil {
@@ -49,17 +49,17 @@ func takeRoomDetails(v command.View, r *core.Room, other *core.Room, choices *wr
 	return append(drafts, journeys...), err
 }
 
-func takeFacts(f *core.RoomFacts, other *core.RoomFacts, choices *written.MergeChoices) {
+func takeFacts(f *core.RoomFacts, other *core.RoomFacts, choices *amend.MergeChoices) {
 	choices.Drop("Postcode", f.Outcode, other.Outcode)
 	if f.Outcode == other.Outcode {
 		f.Home = cmp.Or(f.Home, other.Home)
 	}
-	f.Included = written.PickValue(choices, "The rent includes", f.Included, other.Included, func(i core.Included) string { return amend.JoinKnown(i.Labels()...) })
-	f.Bed = written.PickValue(choices, "Bed", f.Bed, other.Bed, core.Bed.Label)
-	f.Bathroom = written.PickValue(choices, "Bathroom", f.Bathroom, other.Bathroom, core.Bathroom.Label)
-	f.Shared = written.PickValue(choices, "Shared space", f.Shared, other.Shared, core.Shared.Label)
+	f.Included = amend.PickValue(choices, "The rent includes", f.Included, other.Included, func(i core.Included) string { return amend.JoinKnown(i.Labels()...) })
+	f.Bed = amend.PickValue(choices, "Bed", f.Bed, other.Bed, core.Bed.Label)
+	f.Bathroom = amend.PickValue(choices, "Bathroom", f.Bathroom, other.Bathroom, core.Bathroom.Label)
+	f.Shared = amend.PickValue(choices, "Shared space", f.Shared, other.Shared, core.Shared.Label)
 	number := func(label string, own *int, other int) {
-		*own = written.PickValue(choices, label, *own, other, strconv.Itoa)
+		*own = amend.PickValue(choices, label, *own, other, strconv.Itoa)
 	}
 	number("Maximum guests", &f.Guests, other.Guests)
 	number("Minimum nights", &f.MinNights, other.MinNights)
@@ -73,14 +73,14 @@ func takeFacts(f *core.RoomFacts, other *core.RoomFacts, choices *written.MergeC
 	// In a listing with any features, one that is not ticked may mean no. A host's limit on guests is always kept.
 	words := func(all core.Features) string { return amend.JoinKnown(all.Labels()...) }
 	const apart = core.NoPets | core.WomenGuests
-	f.Features |= written.PickValue(choices, "Features", f.Features&^apart, (f.Features|other.Features)&^apart, words)
-	f.Features |= written.PickValue(choices, "Guests", f.Features&core.WomenGuests, other.Features&core.WomenGuests, words)
+	f.Features |= amend.PickValue(choices, "Features", f.Features&^apart, (f.Features|other.Features)&^apart, words)
+	f.Features |= amend.PickValue(choices, "Guests", f.Features&core.WomenGuests, other.Features&core.WomenGuests, words)
 }
 
-func takeWords(v command.View, c *rooms.ChangeRoom, r, other *core.Room, choices *written.MergeChoices) error {
+func takeWords(v command.View, c *rooms.ChangeRoom, r, other *core.Room, choices *amend.MergeChoices) error {
 	own, ownErr := givenWords(v, r)
 	theirs, err := givenWords(v, other)
-	if theirs.Title != generatedTitle(&other.Facts, "") {
+	if theirs.Title != rooms.GeneratedTitle(&other.Facts, "") {
 		own.Title = choices.Text("Title", own.Title, theirs.Title)
 	}
 	own.Description = choices.Text("Description", own.Description, theirs.Description)
@@ -103,7 +103,7 @@ func givenWords(v command.View, r *core.Room) (rooms.RoomWords, error) {
 }
 
 // takeSealed merges the contact details and safety checks. The later date of each check counts.
-func takeSealed(v command.View, c *rooms.ChangeRoom, r, other *core.Room, choices *written.MergeChoices) error {
+func takeSealed(v command.View, c *rooms.ChangeRoom, r, other *core.Room, choices *amend.MergeChoices) error {
 	own, ownErr := r.Opened(v.Opened)
 	theirs, otherErr := other.Opened(v.Opened)
 	was := rooms.RoomContact{Phone: own[core.FieldPhone], Email: own[core.FieldEmail], DoorNotes: own[core.FieldDoorNotes]}
@@ -114,11 +114,11 @@ func takeSealed(v command.View, c *rooms.ChangeRoom, r, other *core.Room, choice
 	}.Changed(was)
 	answers := ImportRoom{Facts: other.Facts, Checks: rooms.SafetyIn(&other.Facts, theirs), Declared: other.Declared(), Renew: true}
 	err := answers.fillAnswers(v, r, c)
-	c.Declared.Premises = written.PickValue(choices, "Type of home", r.Declared().Premises, other.Declared().Premises, core.Premises.Label)
+	c.Declared.Premises = amend.PickValue(choices, "Type of home", r.Declared().Premises, other.Declared().Premises, core.Premises.Label)
 	return cmp.Or(ownErr, otherErr, err)
 }
 
-func takeCommutes(v command.View, r *core.Room, other *core.Room, choices *written.MergeChoices) (drafts []core.Draft, _ error) {
+func takeCommutes(v command.View, r *core.Room, other *core.Room, choices *amend.MergeChoices) (drafts []core.Draft, _ error) {
 	ref, err := v.Index().Reference()
 	if err != nil || r.Facts.Outcode != other.Facts.Outcode {
 		return nil, err
@@ -130,7 +130,7 @@ func takeCommutes(v command.View, r *core.Room, other *core.Room, choices *writt
 		return a.Label()
 	}
 	for _, c := range other.Commutes {
-		answer := written.PickValue(choices, "Journey to "+ref.SiteName(c.Site), rooms.CommuteTo(r, c.Site), rooms.CommuteAnswer(c), words)
+		answer := amend.PickValue(choices, "Journey to "+ref.SiteName(c.Site), rooms.CommuteTo(r, c.Site), rooms.CommuteAnswer(c), words)
 		drafts = append(drafts, rooms.CommuteDrafts(r, r.Facts.Outcode, core.Commute(answer))...)
 	}
 	return drafts, nil

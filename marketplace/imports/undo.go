@@ -7,7 +7,6 @@ import (
 
 	"settle.example/settle/marketplace/amend"
 	"settle.example/settle/marketplace/arrivals"
-	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/guests"
@@ -179,7 +178,7 @@ func (u *undoing) drafts(v command.PastView, needs *dependants) ([]core.Draft, e
 	case core.JourneyFact:
 		return u.retractJourney(v)
 	case *core.RoomListed:
-		drafts, err := bookings.MoveRoom{Room: u.id, To: core.RoomRetired}.Decide(v)
+		drafts, err := rooms.SetListingState{Room: u.id, To: core.RoomRetired}.Decide(v)
 		if err == nil { // a new import restores only rooms retired for this reason
 			drafts[0].Fact.(*core.RoomMoved).Reason = core.ReasonAddedByMistake
 		}

@@ -5,7 +5,6 @@ import (
 	"time"
 
 	"settle.example/settle/marketplace/arrivals"
-	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/rooms"
@@ -33,6 +32,7 @@ func History(tb TB, o HistoryOptions) *World {
 	}
 	o.Options.Now = Start.AddDate(0, 0, -o.Days)
 	w := NewWorldWith(tb, o.Options)
+	w.AssumeNo(Departures) // so a room may be asked for before its host has heard that it is free
 	h := &history{World: w, random: rand.New(rand.NewPCG(o.Seed, 7)), due: map[core.Date][]func(){}}
 	h.people(o.Rooms)
 	last := core.DateOf(Start)
@@ -122,8 +122,8 @@ func (h *history) keepUp(id core.ID) {
 		host := h.hosts[id]
 		switch {
 		case h.chance(10):
-			h.try(host, bookings.MoveRoom{Room: id, To: core.RoomPaused})
-			h.in(14, func() { h.try(host, bookings.MoveRoom{Room: id, To: core.RoomLive}) })
+			h.try(host, rooms.SetListingState{Room: id, To: core.RoomPaused})
+			h.in(14, func() { h.try(host, rooms.SetListingState{Room: id, To: core.RoomLive}) })
 		case h.chance(30):
 			h.try(host, rooms.PriceRoom{Room: id, Week: h.Room(id).Week * 98 / 100})
 		default:

@@ -9,9 +9,11 @@ import (
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/guests"
+	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/safety"
 )
 
-func (v view) Index() command.Index { return memoryIndex{view: v} }
+func (v view) Index() command.Index { return memoryIndex{view: v, Stubs: Stubs{HasNone: v.hasNone}} }
 
 type memoryIndex struct {
 	view
@@ -67,6 +69,40 @@ func (x memoryIndex) HomesOf(person core.ID) ([]core.ID, error) {
 	return idsWhere(x.r.homes, func(h *core.Home) bool { return cmp.Or(h.Facts.Host, h.Owner) == person }), nil
 }
 
+func (x memoryIndex) RoomsIn(home core.ID) ([]core.ID, error) {
+	return idsWhere(x.r.rooms, func(r *core.Room) bool { return r.Facts.Home == home }), nil
+}
+
+func (x memoryIndex) HostsIn(home core.ID) (hosts []core.ID, _ error) {
+	rooms, err := x.RoomsIn(home)
+	for _, id := range rooms {
+		room := x.r.rooms[id]
+		if room.State != core.RoomRetired && !slices.Contains(hosts, room.HostPerson()) {
+			hosts = append(hosts, room.HostPerson())
+		}
+	}
+	return hosts, err
+}
+
+func (x memoryIndex) Merges() (command.Merges, error) {
+	return members.MergesIn(x.r.sys, x.r.safety[safety.ListMerges]), nil
+}
+
+func (x memoryIndex) Moved() ([]core.ID, error) {
+	moved := idsWhere(x.r.arrivals, func(a *core.Arrival) bool { return a.MovingTo != "" || len(a.Former) > 0 })
+	slices.SortStableFunc(moved, x.byLanding)
+	return moved, nil
+}
+
+func (x memoryIndex) byLanding(a, b core.ID) int {
+	return cmp.Compare(x.r.arrivals[a].Facts.At, x.r.arrivals[b].Facts.At)
+}
+
+func (x memoryIndex) IsUnreadable(entry core.Ref) (bool, error) {
+	fields, err := x.Opened(entry)
+	return len(fields) == 0 && len(x.d.world.private[entry].Seal) > 0, err
+}
+
 func (x memoryIndex) Addresses(host core.ID) (all []command.AddressEntry, _ error) {
 	for _, id := range idsWhere(x.r.homes, func(h *core.Home) bool { return h.Facts.Host.IsZero() || h.Facts.Host == host }) {
 		all = append(all, command.AddressEntry{Home: id, In: x.r.homes[id].Last})
@@ -89,7 +125,7 @@ func (x memoryIndex) statementsAbout(person core.ID, kind string) (all []*core.E
 
 func (x memoryIndex) LandingSince(at core.Instant) ([]core.ID, error) {
 	ids := idsWhere(x.r.arrivals, func(a *core.Arrival) bool { return !a.Closed && !a.Resident && a.Facts.At >= at })
-	slices.SortStableFunc(ids, func(a, b core.ID) int { return cmp.Compare(x.r.arrivals[a].Facts.At, x.r.arrivals[b].Facts.At) })
+	slices.SortStableFunc(ids, x.byLanding)
 	return ids, nil
 }
 

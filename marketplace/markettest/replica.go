@@ -29,6 +29,7 @@ type replica struct {
 	inHome   map[core.ID]map[core.ID]bool          // rooms of each home
 	imports  map[[16]byte]core.ID
 	heads    map[core.DeviceID]uint64
+	hasKind  map[string]bool
 	clock    core.Clock
 
 	offersBy, askedFor, described map[core.ID][]core.ID // see memoryIndex
@@ -55,6 +56,7 @@ func newReplica() *replica {
 		inHome:   map[core.ID]map[core.ID]bool{},
 		imports:  map[[16]byte]core.ID{},
 		heads:    map[core.DeviceID]uint64{},
+		hasKind:  map[string]bool{},
 
 		offersBy: map[core.ID][]core.ID{}, askedFor: map[core.ID][]core.ID{},
 		described: map[core.ID][]core.ID{},
@@ -70,6 +72,7 @@ func (r *replica) add(entries ...*core.Entry) (kept []core.ID) {
 	for _, e := range entries {
 		r.heads[e.Ref.Device] = max(r.heads[e.Ref.Device], e.Ref.Seq)
 		r.clock = max(r.clock, e.Clock)
+		r.hasKind[e.Kind] = true
 		_, kind, _, _ := core.NewFact(e.Kind, e.Version)
 		if kind == core.AggregateSystem {
 			r.system = insert(r.system, e)

@@ -46,6 +46,7 @@ type World struct {
 	private map[core.Ref]core.Private
 	byID    map[core.DeviceID]*Device
 	invited int
+	assumed []Subject // see AssumeNo
 
 	keysGranted bool // coordinators can read for every trust, as they can once its leads' key has reached their store
 

@@ -339,7 +339,7 @@ func (y *year) quit(r *rand.Rand) {
 func (y *year) suspend(r *rand.Rand) {
 	id := oneOf(r, sorted(y.hosts))
 	y.narrate("It is %s’s", y.hosts[id].name)
-	y.manage(bookings.MoveRoom{Room: id, To: core.RoomSuspended, Reason: core.ReasonSafety})
+	y.manage(rooms.SetListingState{Room: id, To: core.RoomSuspended, Reason: core.ReasonSafety})
 }
 
 func (y *year) moveLead(r *rand.Rand) {

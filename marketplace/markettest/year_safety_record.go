@@ -11,6 +11,7 @@ import (
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/safety"
 )
 
@@ -167,7 +168,7 @@ func (y *year) subjectOf(cmd command.Command) (about *colleague, stops bool) {
 		return y.hostOf(cmd.Booking), cmd.Reason == core.ReasonSafety
 	case bookings.MarkLeft: // the reason counts only if they leave early
 		return y.hostOf(cmd.Booking), false
-	case bookings.MoveRoom:
+	case rooms.SetListingState:
 		return y.hosts[cmd.Room], false
 	}
 	return nil, false

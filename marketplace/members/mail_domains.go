@@ -48,7 +48,7 @@ func ParseMailDomains(text string) ([]string, error) {
 	all := strings.FieldsFunc(strings.ToLower(text), func(r rune) bool { return r == ',' || r == ';' || unicode.IsSpace(r) })
 	for i := range all {
 		all[i] = strings.TrimPrefix(all[i], "@")
-		if address, _ := command.CheckEmail("a@" + all[i]); address != "a@"+all[i] || i >= maxMailDomains {
+		if address, _ := CheckEmail("a@" + all[i]); address != "a@"+all[i] || i >= maxMailDomains {
 			return nil, core.Errorf(core.Invalid, "Enter up to %d email domains, like nhs.net. A domain is the part after the @.", maxMailDomains)
 		}
 		if name, rest, _ := strings.Cut(all[i], "."); slices.Contains(personalMail, name) && (rest == "com" || rest == "co.uk") {

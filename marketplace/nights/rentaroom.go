@@ -134,7 +134,7 @@ type Lettings struct {
 // own records at the start and end of a year.
 func (l *Lettings) Years(today core.Date) []HostYear {
 	main, other := l.byPremises()
-	present := command.TaxYearOf(today)
+	present := rooms.TaxYearOf(today)
 	first, last := present, present
 	all := slices.Clone(l.Unrecorded)
 	for i := range l.Stays {
@@ -142,12 +142,12 @@ func (l *Lettings) Years(today core.Date) []HostYear {
 	}
 	for _, nights := range all {
 		if nights.Nights() > 0 {
-			first = earlier(first, command.TaxYearOf(nights.From))
-			last = later(last, command.TaxYearOf(nights.To-1))
+			first = earlier(first, rooms.TaxYearOf(nights.From))
+			last = later(last, rooms.TaxYearOf(nights.To-1))
 		}
 	}
 	var years []HostYear
-	for y := first; y.From <= last.From; y = command.TaxYearOf(y.To) {
+	for y := first; y.From <= last.From; y = rooms.TaxYearOf(y.To) {
 		years = append(years, l.year(y, main, other))
 	}
 	return years

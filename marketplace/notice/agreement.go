@@ -13,8 +13,8 @@ import (
 	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/nights"
 	"settle.example/settle/marketplace/payment"
+	"settle.example/settle/marketplace/privacy/giveaway"
 	"settle.example/settle/marketplace/rooms"
-	"settle.example/settle/marketplace/rooms/giveaway"
 )
 
 // Source is the store.

@@ -6,8 +6,8 @@ import (
 
 	"settle.example/settle/internal/email"
 	"settle.example/settle/marketplace/bookings"
-	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 )
 
 // Draft is an email for a lead to send from their own mailbox.
@@ -51,7 +51,7 @@ func (n *Notice) Draft(now core.Instant) Draft {
 	for _, part := range n.parts() {
 		d.Sent = append(d.Sent, part.Told(now)...)
 	}
-	d.To, _ = command.CheckEmail(n.Email) // empty if it is not one address
+	d.To, _ = members.CheckEmail(n.Email) // empty if it is not one address
 	for i := range d.Sent {
 		d.Sent[i].Address = cmp.Or(n.Contact.EmailIn, n.roomDetailsIn)
 	}
@@ -118,7 +118,7 @@ func (d Draft) Link() string {
 // It has no reference, so that a reply is never read as an answer.
 func (a *Agreement) Letter(subject, text string) Draft {
 	d := Draft{Who: a.Who()}
-	d.To, _ = command.CheckEmail(a.Email) // empty if it is not one address
+	d.To, _ = members.CheckEmail(a.Email) // empty if it is not one address
 	body := Paragraphs(greeting(a.Name), text, CleanText(a.LeadName)+"\n"+CleanText(a.LeadOrgName))
 	d.Subject, body = practice(a.practice, subject, body)
 	d.Body = body.Text()

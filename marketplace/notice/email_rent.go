@@ -5,8 +5,8 @@ import (
 	"strings"
 
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/payment"
 )
 
@@ -41,7 +41,7 @@ func (a *Agreement) RentLetter(s payment.Statement) Draft {
 		body = slices.Insert(body, len(body)-1, EmailPart{Text: next})
 	}
 	d := Draft{Who: a.Who(), Private: true}
-	d.To, _ = command.CheckEmail(a.Email) // empty if it is not one address
+	d.To, _ = members.CheckEmail(a.Email) // empty if it is not one address
 	d.Subject, body = practice(a.practice, "Your rent for "+s.Month.Time().Format("January 2006"), body)
 	d.Body, d.HTML = body.Text(), body.HTML()
 	return a.secured(d)

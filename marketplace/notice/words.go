@@ -13,7 +13,7 @@ import (
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/payment"
-	"settle.example/settle/marketplace/rooms/giveaway"
+	"settle.example/settle/marketplace/privacy/giveaway"
 )
 
 // An email is not sealed, so this file uses only what every full computer can read, and an

@@ -9,9 +9,9 @@ import (
 	"settle.example/settle/internal/written"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/privacy/giveaway"
 	"settle.example/settle/marketplace/report"
 	"settle.example/settle/marketplace/rooms"
-	"settle.example/settle/marketplace/rooms/giveaway"
 	"settle.example/settle/marketplace/volunteers/waiting"
 )
 

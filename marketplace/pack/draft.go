@@ -7,7 +7,7 @@ import (
 	"slices"
 
 	"settle.example/settle/internal/email"
-	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/members"
 )
 
 // DraftAdvice says how to send the draft emails in a folder.
@@ -24,7 +24,7 @@ func writeEmails(w io.Writer, saved []Saved) error {
 	var all []email.WebmailMessage
 	for _, s := range saved {
 		e := email.WebmailMessage{Who: s.Arrival.Name, Caution: SecureAdvice}
-		e.To, _ = command.CheckEmail(s.Arrival.Email) // empty unless it is one address
+		e.To, _ = members.CheckEmail(s.Arrival.Email) // empty unless it is one address
 		subject, body := s.coveringNote()
 		e.Subject, e.Body = subject, body.Text()
 		e.Files = s.attached()
@@ -59,7 +59,7 @@ var mediaTypes = map[string]string{
 // writeDraft writes an unsent email.
 func (p *Pack) writeDraft(w io.Writer, files ...*attachment) error {
 	var draft email.Draft
-	draft.To, _ = command.CheckEmail(p.Arrival.Email) // empty unless it is one address
+	draft.To, _ = members.CheckEmail(p.Arrival.Email) // empty unless it is one address
 	subject, body := p.coveringNote()
 	draft.Subject, draft.Body, draft.HTML = subject, body.Text()+"\n", body.HTML()
 	for _, f := range files {

@@ -8,6 +8,7 @@ import (
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/notice"
 	"settle.example/settle/marketplace/report"
 )
@@ -36,7 +37,7 @@ func (d *document) menu() {
 
 // addressIn returns nothing for an invalid address, because part of it could be somebody else's.
 func addressIn(text string) string {
-	address, _ := command.CheckEmail(email.FirstAddress(text))
+	address, _ := members.CheckEmail(email.FirstAddress(text))
 	return address
 }
 

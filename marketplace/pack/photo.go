@@ -11,8 +11,8 @@ import (
 	"golang.org/x/image/draw"
 
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/privacy/giveaway"
 	"settle.example/settle/marketplace/report"
-	"settle.example/settle/marketplace/rooms/giveaway"
 )
 
 // withPhotos returns a copy with the first photo of each room. A photo that has not reached this computer is left out.

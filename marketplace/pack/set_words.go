@@ -7,6 +7,7 @@ import (
 	"settle.example/settle/internal/email"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 )
 
 // maxWhenPaid limits the text of [command.TopicWhenPaid], in characters.
@@ -39,7 +40,7 @@ func (c SetWords) Decide(v command.View) ([]core.Draft, error) {
 	}
 	if c.Topic == "mailbox" { // the buttons in a pack write to it
 		text = email.PlainSymbols(text)
-		if _, err := command.CheckEmail(cmp.Or(email.FirstAddress(text), text)); err != nil {
+		if _, err := members.CheckEmail(cmp.Or(email.FirstAddress(text), text)); err != nil {
 			return nil, err
 		}
 	}

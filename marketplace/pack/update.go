@@ -5,8 +5,8 @@ import (
 
 	"settle.example/settle/internal/email"
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 )
 
 // whatChanged opens the email that goes with a newer pack. It also reports whether their own share has changed.
@@ -63,7 +63,7 @@ func (p *Pack) replacedPlans(was, is core.Told) (text string) {
 
 // Mailto returns the email that goes with the pack, as a link and as text. A link cannot attach the files.
 func (p *Pack) Mailto() (link, text string) {
-	to, _ := command.CheckEmail(p.Arrival.Email) // empty unless it is one address
+	to, _ := members.CheckEmail(p.Arrival.Email) // empty unless it is one address
 	subject, body := p.coveringNote()
 	return email.MailtoLink(to, email.PlainSymbols(subject), email.PlainSymbols(body.Text())), body.Text()
 }

@@ -6,8 +6,8 @@ import (
 
 	"settle.example/settle/internal/written"
 	"settle.example/settle/marketplace/guests"
+	"settle.example/settle/marketplace/privacy/giveaway"
 	"settle.example/settle/marketplace/rooms"
-	"settle.example/settle/marketplace/rooms/giveaway"
 )
 
 // webAddress is fine in a listing, but a guest cannot be sent one that nobody has checked.

@@ -31,7 +31,7 @@ func TestAHostsMoneyAddsUp(t *testing.T) {
 	for seed := range uint64(12) {
 		h := &rentHistory{t: t, random: rand.New(rand.NewPCG(seed, 2)), org: "RA2"}
 		h.store, h.clock = storetest.Found(t)
-		h.clock.RunOn(t, int(command.TaxYearOf(h.today()).To-h.today())-25, h.store)
+		h.clock.RunOn(t, int(rooms.TaxYearOf(h.today()).To-h.today())-25, h.store)
 		h.began = h.today()
 		guests := map[core.ID][]core.ID{}
 		book := func() {
@@ -75,7 +75,7 @@ func TestAHostsMoneyAddsUp(t *testing.T) {
 				"no payer": y.NoPayer, "earlier": y.Earlier,
 			} {
 				expect.Equal(t, sum > 0 && sum < 1_00, false, "only rounding", seed, part, y)
-				if sum > 0 && command.TaxYearOf(h.today()).From > h.began {
+				if sum > 0 && rooms.TaxYearOf(h.today()).From > h.began {
 					seen[part] = true
 				}
 			}

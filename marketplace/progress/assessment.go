@@ -7,7 +7,7 @@ import (
 
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/query"
+	"settle.example/settle/marketplace/progress/recorded"
 	"settle.example/settle/marketplace/report"
 )
 
@@ -59,7 +59,7 @@ func (p *Progress) StandingOn(org string, list List, it Item) Standing {
 	} else if first := s.History[0]; first.On < s.Now.On && first.Rating != 0 {
 		s.Change = "No change since " + first.On.Long()
 	}
-	pledged := slices.ContainsFunc(p.Pledges, func(x query.Pledge) bool {
+	pledged := slices.ContainsFunc(p.Pledges, func(x recorded.Pledge) bool {
 		return x.Org == org && x.Item == it.Key && x.State == core.PledgeOpen
 	})
 	if s.Now.Rating < core.RatingGreen && !pledged {

@@ -12,7 +12,7 @@ import (
 	"settle.example/settle/marketplace/markettest"
 	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/progress"
-	"settle.example/settle/marketplace/query"
+	"settle.example/settle/marketplace/progress/recorded"
 )
 
 func answer(item string, rating core.Rating, evidence string) progress.SaveAnswers {
@@ -123,7 +123,7 @@ func (s viewSource) Me(context.Context) (command.Me, error) {
 
 func (viewSource) Organisations(context.Context) ([]members.OrgRow, error) { return nil, nil }
 
-func (s viewSource) ProgressFacts(context.Context) (f query.ProgressFacts, err error) {
+func (s viewSource) ProgressFacts(context.Context) (f recorded.Facts, err error) {
 	f.System = s.v.System()
 	if f.Assessments, err = s.v.Statements(core.AssessmentGiven{}.Kind()); err != nil {
 		return f, err
@@ -131,7 +131,7 @@ func (s viewSource) ProgressFacts(context.Context) (f query.ProgressFacts, err e
 	if f.Figures, err = s.v.Statements(core.FiguresGiven{}.Kind()); err != nil {
 		return f, err
 	}
-	f.Pledges, err = query.PledgesOf(f.System, s.v.Statements, core.DateOf(s.v.Now()))
+	f.Pledges, err = recorded.Pledges(f.System, s.v.Statements, core.DateOf(s.v.Now()))
 	return f, err
 }
 

@@ -19,7 +19,7 @@ import (
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/nights"
-	"settle.example/settle/marketplace/query"
+	"settle.example/settle/marketplace/progress/recorded"
 	"settle.example/settle/marketplace/report"
 	"settle.example/settle/marketplace/volunteers"
 )
@@ -205,7 +205,7 @@ type source struct {
 	Source
 	guests []guest
 	offers []volunteers.OfferRow
-	facts  query.ProgressFacts
+	facts  recorded.Facts
 
 	firstCap core.Date // earlier nights have no average
 }
@@ -226,7 +226,7 @@ func (*source) Organisations(context.Context) (all []members.OrgRow, _ error) {
 	return all, nil
 }
 
-func (s *source) ProgressFacts(context.Context) (query.ProgressFacts, error) {
+func (s *source) ProgressFacts(context.Context) (recorded.Facts, error) {
 	facts := s.facts
 	facts.System = &core.System{}
 	return facts, nil
@@ -252,9 +252,9 @@ func (s *source) leavers(org string, year, overseas, uk int) {
 }
 
 // pledge adds an open pledge. Like the store, tests list them in order of date.
-func (s *source) pledge(org, item, text string, due core.Date) *query.Pledge {
+func (s *source) pledge(org, item, text string, due core.Date) *recorded.Pledge {
 	made := core.PledgeMade{Org: org, Item: item, Due: due}
-	s.facts.Pledges = append(s.facts.Pledges, query.Pledge{PledgeMade: made, Text: text, State: core.PledgeOpen, OwnerName: "Ada Price"})
+	s.facts.Pledges = append(s.facts.Pledges, recorded.Pledge{PledgeMade: made, Text: text, State: core.PledgeOpen, OwnerName: "Ada Price"})
 	return &s.facts.Pledges[len(s.facts.Pledges)-1]
 }
 

@@ -8,12 +8,12 @@ import (
 
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/query"
+	"settle.example/settle/marketplace/progress/recorded"
 )
 
 // Plan returns an organisation's pledges, the most pressing first.
-func (p *Progress) Plan(org string) []query.Pledge {
-	return slices.DeleteFunc(slices.Clone(p.Pledges), func(x query.Pledge) bool { return x.Org != org })
+func (p *Progress) Plan(org string) []recorded.Pledge {
+	return slices.DeleteFunc(slices.Clone(p.Pledges), func(x recorded.Pledge) bool { return x.Org != org })
 }
 
 // Suggestions returns the red and amber answers that have no open pledge, red first.
@@ -26,7 +26,7 @@ func (p *Progress) Suggestions(org string) (all []Standing) {
 }
 
 // Status returns a pledge's state as people read it.
-func (p *Progress) Status(x query.Pledge) string {
+func (p *Progress) Status(x recorded.Pledge) string {
 	switch {
 	case x.Overdue(p.Today):
 		return "Overdue"
@@ -39,7 +39,7 @@ func (p *Progress) Status(x query.Pledge) string {
 }
 
 // OwnerOf names a pledge's owner.
-func OwnerOf(x query.Pledge) string {
+func OwnerOf(x recorded.Pledge) string {
 	if x.OwnerLeft {
 		return cmp.Or(x.OwnerName, "A colleague") + " (has left)"
 	}
@@ -117,10 +117,10 @@ func (c ChangePledge) Undo(command.Receipt) (command.Command, bool) {
 	return ChangePledge{Pledge: c.Pledge, State: core.PledgeOpen}, closed
 }
 
-func changeablePledge(v command.View, id core.ID) (*query.Pledge, error) {
+func changeablePledge(v command.View, id core.ID) (*recorded.Pledge, error) {
 	today := core.DateOf(v.Now())
-	all, err := query.PledgesOf(v.System(), v.Statements, today)
-	i := slices.IndexFunc(all, func(p query.Pledge) bool { return p.ID == id })
+	all, err := recorded.Pledges(v.System(), v.Statements, today)
+	i := slices.IndexFunc(all, func(p recorded.Pledge) bool { return p.ID == id })
 	switch {
 	case err != nil:
 		return nil, err

@@ -19,7 +19,7 @@ import (
 	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/nights"
 	"settle.example/settle/marketplace/payment"
-	"settle.example/settle/marketplace/query"
+	"settle.example/settle/marketplace/progress/recorded"
 	"settle.example/settle/marketplace/report"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/volunteers"
@@ -36,7 +36,7 @@ type Source interface {
 	payment.BooksSource
 	Me(context.Context) (command.Me, error)
 	Organisations(context.Context) ([]members.OrgRow, error)
-	ProgressFacts(context.Context) (query.ProgressFacts, error)
+	ProgressFacts(context.Context) (recorded.Facts, error)
 	Offers(context.Context, volunteers.OfferFilter) ([]volunteers.OfferRow, error)
 	Nights(context.Context, nights.Filter) ([]nights.Row, error)
 	Stays(context.Context, nights.Filter) ([]nights.Stay, error)
@@ -45,7 +45,7 @@ type Source interface {
 
 // Progress is what all organisations have recorded, as one person sees it on one day.
 type Progress struct {
-	query.ProgressFacts
+	recorded.Facts
 	Today core.Date
 	Orgs  []members.OrgRow
 
@@ -66,7 +66,7 @@ func Read(ctx context.Context, src Source, now time.Time) (p *Progress, err erro
 	if p.Orgs, err = src.Organisations(ctx); err != nil {
 		return nil, err
 	}
-	p.ProgressFacts, err = src.ProgressFacts(ctx)
+	p.Facts, err = src.ProgressFacts(ctx)
 	return p, err
 }
 

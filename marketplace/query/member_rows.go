@@ -3,7 +3,6 @@ package query
 import (
 	"strings"
 
-	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/members"
 )
@@ -49,7 +48,7 @@ func (c ComputerRow) SeenAt(now core.Instant) string {
 	case c.Seen.IsZero():
 		return "Has not connected yet"
 	}
-	s := strings.TrimPrefix(command.LastSeenWords(now, c.Seen, c.Linked), ", ")
+	s := strings.TrimPrefix(members.LastSeenWords(now, c.Seen, c.Linked), ", ")
 	return strings.ToUpper(s[:1]) + s[1:]
 }
 

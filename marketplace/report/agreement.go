@@ -9,8 +9,8 @@ import (
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/nights"
+	"settle.example/settle/marketplace/privacy/giveaway"
 	"settle.example/settle/marketplace/rooms"
-	"settle.example/settle/marketplace/rooms/giveaway"
 )
 
 // Payment is what is recorded about paying for a stay.

@@ -138,7 +138,7 @@ func TestRulesEnd(t *testing.T) {
 			}
 		}},
 		{"the rent is another than was asked for", func(m *fixture.Market) { m.Host.Do(rooms.PriceRoom{Room: m.RoomID, Week: 11100}) }},
-		{"the room is paused", func(m *fixture.Market) { m.Host.Do(bookings.MoveRoom{Room: m.RoomID, To: core.RoomPaused}) }},
+		{"the room is paused", func(m *fixture.Market) { m.Host.Do(rooms.SetListingState{Room: m.RoomID, To: core.RoomPaused}) }},
 	}
 	for _, c := range cases {
 		t.Run(c.name, func(t *testing.T) {

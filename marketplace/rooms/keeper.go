@@ -92,3 +92,14 @@ func InheritsFromKeeper(v command.View, keeper core.DeviceID, owner core.ID) boo
 	return d != nil && d.Revoked && d.Person == v.Actor().Person && v.System().Replacement(d.Person) == v.Actor().Device &&
 		v.Complete(core.Ref{Device: keeper, Seq: d.LastGood}) && members.MayKeep(v, v.Actor(), owner)
 }
+
+// KeeperWhereabouts is Label with when the computer last connected, if that is known.
+func KeeperWhereabouts(k command.KeeperRow, now core.Instant) string {
+	switch {
+	case k.Revoked:
+		return k.Label() + ", which has been removed"
+	case k.Seen.IsZero():
+		return k.Label()
+	}
+	return k.Label() + members.LastSeenWords(now, k.Seen, k.Linked)
+}

@@ -87,7 +87,7 @@ func (k Keeping) way(v command.View) command.Way {
 func (k Keeping) explain(v command.View) string {
 	where := "a colleague’s computer"
 	if row, err := v.Index().Keeper(k.Keeper); err == nil { // advice must not fail a command
-		where = row.Whereabouts(core.InstantOf(v.Now()))
+		where = KeeperWhereabouts(row, core.InstantOf(v.Now()))
 	}
 	return "This " + k.Noun + " is managed by " + where + ". If your colleague is away, take over the " + k.Noun +
 		" so that " + k.Agreements + " can go ahead."

@@ -41,7 +41,7 @@ func StaleRuleNote(today core.Date, keys ...string) string {
 			oldest = min(oldest, core.DateOf(rule.Checked))
 		}
 	}
-	if oldest >= command.TaxYearOf(today).From {
+	if oldest >= TaxYearOf(today).From {
 		return ""
 	}
 	return subject + " was last checked on " + oldest.Long() + ", before this tax year, and may be out of date."
@@ -158,4 +158,13 @@ func declarationDrafts(d core.Declaration, room core.ID, current core.Declaratio
 		return nil
 	}
 	return []core.Draft{{Fact: &core.RoomDeclared{Room: room, Declaration: d}}}
+}
+
+// TaxYearOf returns the tax year of a date.
+func TaxYearOf(d core.Date) core.Range {
+	starts, y := command.RuleOn("tax_year_starts", d), d.Time().Year()
+	if d < core.DateOf(starts.In(y)) {
+		y--
+	}
+	return core.Range{From: core.DateOf(starts.In(y)), To: core.DateOf(starts.In(y + 1))}
 }

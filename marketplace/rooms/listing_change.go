@@ -12,7 +12,7 @@ import (
 )
 
 // ChangeRoom replaces a listing's facts, and its texts, contacts and safety dates if they are given. Host,
-// organisation, supply and import key never change. MoveRoom changes the state, except that a move to another house pauses it.
+// organisation, supply and import key never change. [SetListingState] changes the state, except that a move to another house pauses it.
 type ChangeRoom struct {
 	Room     core.ID
 	Facts    core.RoomFacts

@@ -37,3 +37,23 @@ func RoomWithOutcode(name, outcode string) string {
 	}
 	return name + ", " + outcode
 }
+
+// GeneratedTitle returns a title for a room that has none. number may be empty.
+func GeneratedTitle(f *core.RoomFacts, number string) string {
+	if number != "" {
+		number = " " + number
+	}
+	what := "Room" + number
+	switch {
+	case f.Supply == core.SupplyUniversity:
+		what += " in a university residence"
+	case f.Supply == core.SupplyTrust:
+		what = "Trust-owned room" + number
+	case f.Bathroom == core.BathroomPrivate:
+		what += OwnBathroom
+	}
+	if f.Outcode == "" {
+		return what
+	}
+	return what + ", " + f.Outcode
+}

@@ -28,6 +28,7 @@ func newScheme(t *testing.T, hostRoles ...core.Roles) *scheme {
 	s := &scheme{t: t, World: markettest.NewWorldWith(t, markettest.Options{Founding: func(f *rooms.SystemFounding) {
 		f.Person, f.Org, f.Roles = "Cora Coordinator", "RTP", core.RoleCoordinator|core.RoleRegistrar
 	}})}
+	s.AssumeNo(markettest.Ties) // the tests of who is kept away give their own
 	roles := core.RoleHost
 	for _, more := range hostRoles {
 		roles |= more

@@ -6,6 +6,7 @@ import (
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/markettest"
 	"settle.example/settle/marketplace/safety"
 )
 
@@ -66,6 +67,7 @@ func TestTheGuestHasASayBeforeConfirming(t *testing.T) {
 
 func TestFiguresCountEachGuestOnce(t *testing.T) {
 	s := newScheme(t)
+	s.AssumeNo(markettest.Lodgings)
 	s.do(s.lea, checks(hostChecks, s.hana))
 	next := s.lea.Booked(s.hana, s.room, s.lea.Arrival(), s.Stay(40, 14))
 	s.do(s.lea, safety.Answers{Booking: next, From: core.SideGuest, Safe: core.WishYes})
@@ -86,6 +88,7 @@ func TestFiguresCountEachGuestOnce(t *testing.T) {
 
 func TestFiguresDoNotHideASafetyIncident(t *testing.T) {
 	s := newScheme(t)
+	s.AssumeNo(markettest.Lodgings)
 	s.do(s.lea, checks(hostChecks, s.hana))
 	s.do(s.lea, s.answers(core.SideGuest, core.WishYes))
 	period, next := safety.Period{Days: s.Stay(-30, 31)}, safety.Period{Days: s.Stay(1, 31)}

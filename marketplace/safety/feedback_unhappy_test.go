@@ -6,6 +6,7 @@ import (
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/markettest"
 	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/safety"
@@ -68,6 +69,7 @@ func TestOnlyTheAnswersOfAMisfiledIncidentStopCounting(t *testing.T) {
 
 func TestMisfiledAnswersStopCountingButLeaveTheIncident(t *testing.T) {
 	s := newScheme(t)
+	s.AssumeNo(markettest.Lodgings)
 	misfile := safety.MisfileAnswers{Booking: s.booking}
 	s.refused(s.lea, misfile, core.Refused)
 	s.do(s.lea, s.answers(core.SideGuest, core.WishYes))

@@ -10,6 +10,7 @@ import (
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/markettest"
 	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/volunteers"
 )
@@ -198,7 +199,7 @@ func TestASafetyReasonIsNeverPlain(t *testing.T) {
 			s.do(s.lea, volunteers.TakeBackPairing{Pairing: s.lea.Ask(s.offer, s.ada), Reason: why})
 		}, "about Vic Volunteer", true},
 		"a room is suspended": {func(s *scheme) {
-			s.do(s.cora, bookings.MoveRoom{Room: s.room, To: core.RoomSuspended, Reason: why})
+			s.do(s.cora, rooms.SetListingState{Room: s.room, To: core.RoomSuspended, Reason: why})
 		}, "about Hana Host", false},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -6,12 +6,12 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
+	"settle.example/settle/marketplace/amend/leaver"
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/members"
-	"settle.example/settle/marketplace/members/leaver"
 	"settle.example/settle/marketplace/nights"
 	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/privacy/held"

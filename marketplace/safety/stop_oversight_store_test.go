@@ -4,11 +4,11 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
+	"settle.example/settle/marketplace/amend/leaver"
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/diary"
-	"settle.example/settle/marketplace/members/leaver"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite/storetest"
 )

@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
+	"settle.example/settle/marketplace/amend/leaver"
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
@@ -11,7 +12,6 @@ import (
 	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/imports"
 	"settle.example/settle/marketplace/members"
-	"settle.example/settle/marketplace/members/leaver"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite/storetest"
 	"settle.example/settle/marketplace/volunteers"

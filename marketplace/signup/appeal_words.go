@@ -13,7 +13,7 @@ import (
 	"settle.example/settle/marketplace/nights"
 	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/rooms"
-	"settle.example/settle/marketplace/rooms/offering"
+	"settle.example/settle/marketplace/signup/offering"
 )
 
 // span is some words in one style.

@@ -11,7 +11,7 @@ import (
 	"settle.example/settle/marketplace/region"
 	"settle.example/settle/marketplace/rentcap"
 	"settle.example/settle/marketplace/rooms"
-	"settle.example/settle/marketplace/rooms/offering"
+	"settle.example/settle/marketplace/signup/offering"
 )
 
 const enterPostcode = "Enter a postcode, like GU2 7XX, or its first part."

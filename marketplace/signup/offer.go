@@ -12,8 +12,8 @@ import (
 	"settle.example/settle/assets"
 	"settle.example/settle/internal/email"
 	"settle.example/settle/internal/written"
-	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 )
 
 // The email's questions are the headings of a sign-up form. Emails outlive versions, so never reword one.
@@ -73,7 +73,7 @@ func (o Offer) Problems(ref *assets.Reference, today core.Date) map[string]strin
 	for field, text := range map[string]string{"name": o.Name, "phone": o.Phone, "trust": o.Trust, "address": o.Address} {
 		note(field, len([]rune(text)) > MaxAnswer, "This answer is too long. Use 120 characters or fewer.")
 	}
-	email, err := command.CheckEmail(o.Email)
+	email, err := members.CheckEmail(o.Email)
 	note("name", plainAnswerLine(o.Name) == "", "Enter your name.")
 	note("email", err != nil || email == "", "Enter your email address, like name@example.org.")
 	note("phone", plainAnswerLine(o.Phone) != "" && !isPhone(o.Phone), "Enter a phone number, like 07700 900123.")

@@ -8,6 +8,7 @@ import (
 	"settle.example/settle/internal/email"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 )
 
 // The questions that a blank offer leaves for the sender to answer.
@@ -66,6 +67,6 @@ func (r *Row) combine(other Row) bool {
 
 // Mailbox returns the address that a trust has entered for offers, or nothing.
 func Mailbox(words command.Words, org string) string {
-	address, _ := command.CheckEmail(email.FirstAddress(words.Current(org, "mailbox", command.English).Text))
+	address, _ := members.CheckEmail(email.FirstAddress(words.Current(org, "mailbox", command.English).Text))
 	return address
 }

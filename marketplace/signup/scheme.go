@@ -5,7 +5,7 @@ import (
 	"net/url"
 	"strings"
 
-	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/members"
 )
 
 // Scheme is where offers go, as far as an IT team has said. Any part may be empty.
@@ -17,7 +17,7 @@ type Scheme struct {
 // NewScheme leaves out an email address or web address that is not one.
 func NewScheme(name, email, form string) (s Scheme) {
 	s.Name = strings.Join(strings.Fields(name), " ")
-	s.Email, _ = command.CheckEmail(email) // empty with an error
+	s.Email, _ = members.CheckEmail(email) // empty with an error
 	if u, err := url.Parse(strings.TrimSpace(form)); err == nil && (u.Scheme == "https" || u.Scheme == "http") && u.Host != "" {
 		s.Form = u.String()
 	}

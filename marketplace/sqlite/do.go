@@ -7,11 +7,11 @@ import (
 
 	"settle.example/settle/internal/disk"
 	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/amend/leaver"
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/members"
-	"settle.example/settle/marketplace/members/leaver"
 	"settle.example/settle/marketplace/privacy/visibility"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/sync/identity"

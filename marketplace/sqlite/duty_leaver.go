@@ -4,9 +4,9 @@ import (
 	"context"
 	"slices"
 
+	"settle.example/settle/marketplace/amend/leaver"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/members/leaver"
 )
 
 // leaverDuties hands over the work of people who have left.

@@ -4,12 +4,12 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
+	"settle.example/settle/marketplace/amend/leaver"
+	"settle.example/settle/marketplace/amend/merge"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/imports"
 	"settle.example/settle/marketplace/members"
-	"settle.example/settle/marketplace/members/leaver"
-	"settle.example/settle/marketplace/members/merge"
 	"settle.example/settle/marketplace/sqlite/storetest"
 	"settle.example/settle/marketplace/volunteers"
 )

@@ -5,9 +5,9 @@ import (
 	"maps"
 	"slices"
 
+	"settle.example/settle/marketplace/amend/merge"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/members/merge"
 )
 
 // mergedDuties holds the members whose records have changed.

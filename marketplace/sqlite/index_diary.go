@@ -18,7 +18,7 @@ const settingDiary = "diary.revision"
 type openDiary struct {
 	stamp diaryStamp // zero if it may be rolled back
 	lines map[noteRow]openLine
-	notes *command.Diary
+	notes *command.OpenNotes
 }
 
 // diaryStamp changes whenever different notes may open.
@@ -37,13 +37,13 @@ type openLine struct {
 	key passedKey
 }
 
-// Diary implements [command.Index].
-func (x storeIndex) Diary() (*command.Diary, error) {
+// OpenNotes implements [command.Index].
+func (x storeIndex) OpenNotes() (*command.OpenNotes, error) {
 	stamp := diaryStamp{self: x.a.self}
 	_, err := one(x.ctx, x.a, "SELECT CAST(value AS INTEGER), ifnull((SELECT value FROM setting WHERE key = ?), '') FROM setting WHERE key = ?",
 		[]any{settingKeysPassed, settingDiary}, &stamp.notes, &stamp.passed)
 	if err != nil || stamp.notes == 0 {
-		return &command.Diary{}, err
+		return &command.OpenNotes{}, err
 	}
 	if _, stamp.members, _, err = x.a.s.membersAt(x.ctx, x.a.querier); err != nil {
 		return nil, err
@@ -58,28 +58,28 @@ func (x storeIndex) Diary() (*command.Diary, error) {
 	return x.a.keepDiary(lines, stamp), nil
 }
 
-// DiaryFrom implements [command.Index].
-func (x storeIndex) DiaryFrom(note core.ID) (*command.Diary, error) {
+// OpenNotesFrom implements [command.Index].
+func (x storeIndex) OpenNotesFrom(note core.ID) (*command.OpenNotes, error) {
 	var since int64
 	found, err := one(x.ctx, x.a, "SELECT revision FROM aggregate WHERE subject = ?", []any{note}, &since)
 	if err != nil || !found {
-		return &command.Diary{}, err
+		return &command.OpenNotes{}, err
 	}
 	lines, err := x.a.diaryLines(x.ctx, since)
 	return diaryOf(lines), err
 }
 
-func diaryOf(lines map[noteRow]openLine) *command.Diary {
-	all := make([]*command.DiaryLine, 0, len(lines))
+func diaryOf(lines map[noteRow]openLine) *command.OpenNotes {
+	all := make([]*command.OpenNote, 0, len(lines))
 	for _, l := range lines {
-		all = append(all, (*command.DiaryLine)(l.Line))
+		all = append(all, (*command.OpenNote)(l.Line))
 	}
-	return &command.Diary{Lines: all}
+	return &command.OpenNotes{Lines: all}
 }
 
 // keepDiary saves later queries from decrypting the lines again. A rollback would let a transaction's own revision be
 // used again, so nothing with that revision is kept.
-func (a *asking) keepDiary(lines map[noteRow]openLine, stamp diaryStamp) *command.Diary {
+func (a *asking) keepDiary(lines map[noteRow]openLine, stamp diaryStamp) *command.OpenNotes {
 	t, writing := a.querier.(*tx)
 	kept := &openDiary{lines: map[noteRow]openLine{}, notes: diaryOf(lines)}
 	if !writing || t.unchanged() {

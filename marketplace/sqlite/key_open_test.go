@@ -32,7 +32,7 @@ func TestSearchesDecryptNoAnswers(t *testing.T) {
 			return facts, nil
 		})),
 	})
-	storetest.Do(t, host, bookings.MoveRoom{Room: room, To: core.RoomLive})
+	storetest.Do(t, host, rooms.SetListingState{Room: room, To: core.RoomLive})
 	storetest.Exchange(t, lead, host)
 	guest := storetest.Do(t, lead, arrivals.RecordArrival{
 		Facts: core.ArrivalFacts{Group: "nurse", At: core.InstantOf(c.Time.AddDate(0, 0, 7)), Nights: 28}, Personal: core.Personal{Given: "Adaeze"},

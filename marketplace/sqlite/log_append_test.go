@@ -57,10 +57,10 @@ func playOfflineHistory(w *markettest.World, random *rand.Rand, acts int) {
 		case 3:
 			try(host, rooms.BlockDates{Room: pick(w.RoomIDs()), Ranges: []core.Range{w.Stay(random.IntN(90), 1+random.IntN(9))}})
 		case 4:
-			try(w.Founder, bookings.MoveRoom{Room: pick(w.RoomIDs()), To: core.RoomSuspended, Reason: core.ReasonSafety})
+			try(w.Founder, rooms.SetListingState{Room: pick(w.RoomIDs()), To: core.RoomSuspended, Reason: core.ReasonSafety})
 		case 5:
-			try(host, bookings.MoveRoom{Room: pick(w.RoomIDs()), To: core.RoomPaused})
-			try(host, bookings.MoveRoom{Room: pick(w.RoomIDs()), To: core.RoomLive})
+			try(host, rooms.SetListingState{Room: pick(w.RoomIDs()), To: core.RoomPaused})
+			try(host, rooms.SetListingState{Room: pick(w.RoomIDs()), To: core.RoomLive})
 		case 6:
 			d := people[random.IntN(len(people))]
 			people = append(people, d.Second())

@@ -7,7 +7,6 @@ import (
 
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/amend"
-	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/markettest"
@@ -124,7 +123,7 @@ var unusedPhotos = map[string]func(*album){
 		expect.Len(a.t, storetest.Must(a.founder.RoomDetail(a.t.Context(), a.room)).Photos, 0)
 	},
 	"a retired listing keeps it until its details are erased": func(a *album) {
-		a.do(a.host, bookings.MoveRoom{Room: a.room, To: core.RoomRetired})
+		a.do(a.host, rooms.SetListingState{Room: a.room, To: core.RoomRetired})
 		a.wait(48 * time.Hour)
 		a.onDisks(true, true)
 		a.do(a.host, amend.EraseSubject{Subject: a.room})

@@ -13,7 +13,7 @@ import (
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/guests"
-	"settle.example/settle/marketplace/members/profile"
+	"settle.example/settle/marketplace/profile"
 )
 
 // KnownArrivals returns all arrivals that the user is responsible for, including closed ones, by landing time.

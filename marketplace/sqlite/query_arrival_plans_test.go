@@ -195,7 +195,7 @@ var plans = map[string]func(*storetest.Plan){
 		p.WantTask(p.Lead, "another bed from 7 December")
 	},
 	"a new bed replaces a suspended one": func(p *storetest.Plan) {
-		p.Do(p.Founder, bookings.MoveRoom{Room: p.Room, To: core.RoomSuspended})
+		p.Do(p.Founder, rooms.SetListingState{Room: p.Room, To: core.RoomSuspended})
 		p.WantTask(p.Host, "is suspended")
 		p.Equal(p.Stay(p.Lead).Gap.Label(), "Room suspended")
 		p.Book(p.Founder, storetest.AddRoom(p.T, p.Founder, p.Clock, 1))

@@ -5,11 +5,11 @@ import (
 	"context"
 	"maps"
 
+	"settle.example/settle/marketplace/amend/leaver"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/members"
-	"settle.example/settle/marketplace/members/leaver"
 	"settle.example/settle/marketplace/nights"
 	"settle.example/settle/marketplace/privacy/visibility"
 	"settle.example/settle/marketplace/rooms"

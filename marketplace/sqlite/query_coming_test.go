@@ -9,11 +9,11 @@ import (
 
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/amend/leaver"
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/members/leaver"
 	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite"

@@ -6,11 +6,11 @@ import (
 	"slices"
 	"strings"
 
+	"settle.example/settle/marketplace/amend/leaver"
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/members"
-	"settle.example/settle/marketplace/members/leaver"
 	"settle.example/settle/marketplace/today"
 	"settle.example/settle/marketplace/volunteers"
 	"settle.example/settle/marketplace/volunteers/match"

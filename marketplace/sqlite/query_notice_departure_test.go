@@ -7,6 +7,7 @@ import (
 
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/internal/test/expect"
+	"settle.example/settle/marketplace/amend/merge"
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/bookings/cohort"
@@ -14,7 +15,6 @@ import (
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/members"
-	"settle.example/settle/marketplace/members/merge"
 	"settle.example/settle/marketplace/notice/thanks"
 	"settle.example/settle/marketplace/pack"
 	"settle.example/settle/marketplace/payment"

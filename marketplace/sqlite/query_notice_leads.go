@@ -4,10 +4,10 @@ import (
 	"cmp"
 	"context"
 
+	"settle.example/settle/marketplace/amend/leaver"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/members"
-	"settle.example/settle/marketplace/members/leaver"
 	"settle.example/settle/marketplace/notice"
 )
 

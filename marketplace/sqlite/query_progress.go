@@ -5,12 +5,12 @@ import (
 
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/query"
+	"settle.example/settle/marketplace/progress/recorded"
 	"settle.example/settle/marketplace/today"
 )
 
 // ProgressFacts returns every organisation's self-assessments, workforce figures and pledges.
-func (s *Store) ProgressFacts(ctx context.Context) (f query.ProgressFacts, err error) {
+func (s *Store) ProgressFacts(ctx context.Context) (f recorded.Facts, err error) {
 	err = s.ask(ctx, func(a *asking) error {
 		f.System = a.sys
 		if f.Assessments, err = s.statements(ctx, a.querier, core.AssessmentGiven{}.Kind()); err != nil {
@@ -28,9 +28,9 @@ func (s *Store) ProgressFacts(ctx context.Context) (f query.ProgressFacts, err e
 	return f, err
 }
 
-func (a *asking) pledges(ctx context.Context) ([]query.Pledge, error) {
+func (a *asking) pledges(ctx context.Context) ([]recorded.Pledge, error) {
 	read := func(kind string) ([]command.Statement, error) { return a.s.statements(ctx, a.querier, kind) }
-	return query.PledgesOf(a.sys, read, a.today)
+	return recorded.Pledges(a.sys, read, a.today)
 }
 
 func (a *asking) readPledges(ctx context.Context, rows *today.Rows) (err error) {

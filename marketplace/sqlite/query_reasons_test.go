@@ -12,6 +12,7 @@ import (
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/marketplace/sqlite/storetest"
 	"settle.example/settle/marketplace/volunteers"
@@ -99,7 +100,7 @@ func TestPrivateReasonsOfRoomsMatchesArrivalsAndComputers(t *testing.T) {
 	pairing := storetest.Do(t, h.lead, volunteers.AskVolunteer{Offer: offer, Arrival: h.guest}).Began[0]
 	h.share()
 	storetest.Do(t, h.host, volunteers.AnswerPairing{Pairing: pairing, Reason: core.ReasonHostUnwell})
-	storetest.Do(t, h.coordinator, bookings.MoveRoom{Room: h.room, To: core.RoomSuspended, Reason: core.ReasonNotSuitable})
+	storetest.Do(t, h.coordinator, rooms.SetListingState{Room: h.room, To: core.RoomSuspended, Reason: core.ReasonNotSuitable})
 	storetest.Do(t, h.lead, bookings.MarkLeft{Booking: h.booking})
 	h.share()
 	storetest.Do(t, h.lead, arrivals.CloseArrival{Arrival: h.guest, Reason: core.ReasonPrice})

@@ -6,9 +6,9 @@ import (
 	"maps"
 	"slices"
 
-	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/payment"
+	"settle.example/settle/marketplace/rooms"
 )
 
 // HostRent implements [payment.HostRentSource]. The host and their leads see all of it, and other leads what their own trust owes.
@@ -43,7 +43,7 @@ func (s *Store) OwnYear(ctx context.Context) (y payment.TaxYear, err error) {
 			earnings[amount.Booking] = e
 		}
 		for booking, e := range earnings {
-			y.Add(command.TaxYearOf(a.today), e, rent.Of(booking))
+			y.Add(rooms.TaxYearOf(a.today), e, rent.Of(booking))
 		}
 		return nil
 	})
@@ -58,7 +58,7 @@ func (a *asking) ownEarnings(ctx context.Context) (map[core.ID]payment.Earnings,
 	}
 	all := map[core.ID]payment.Earnings{}
 	for _, s := range stays {
-		e, nights := all[s.Booking], s.Paid.Clip(command.TaxYearOf(a.today))
+		e, nights := all[s.Booking], s.Paid.Clip(rooms.TaxYearOf(a.today))
 		if nights.Nights() <= 0 {
 			continue
 		}

@@ -10,11 +10,11 @@ import (
 	"settle.example/settle/internal/written"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/members/profile"
 	"settle.example/settle/marketplace/payment"
+	"settle.example/settle/marketplace/privacy/giveaway"
 	"settle.example/settle/marketplace/privacy/visibility"
+	"settle.example/settle/marketplace/profile"
 	"settle.example/settle/marketplace/rooms"
-	"settle.example/settle/marketplace/rooms/giveaway"
 )
 
 // roomStateAt is a room's state as Room.StateAt has it, with the date as its argument.

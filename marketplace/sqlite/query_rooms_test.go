@@ -19,7 +19,7 @@ func TestRoomsAreFound(t *testing.T) {
 		c.Facts.Import, c.Facts.Pending, c.Facts.Outcode = [16]byte{7}, true, "RH1"
 		c.Words.Title, c.Contact.Reference, c.Week, c.Safety = "Imported room", "R0001", 9000, rooms.RoomSafety{}
 	})).Began[0]
-	storetest.Do(t, s, bookings.MoveRoom{Room: own, To: core.RoomPaused})
+	storetest.Do(t, s, rooms.SetListingState{Room: own, To: core.RoomPaused})
 	paused, lapsed := core.RoomPaused, core.RoomLapsed
 	for name, want := range map[string]struct {
 		filter rooms.RoomFilter

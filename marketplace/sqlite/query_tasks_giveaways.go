@@ -4,7 +4,7 @@ import (
 	"context"
 
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/rooms/giveaway"
+	"settle.example/settle/marketplace/privacy/giveaway"
 	"settle.example/settle/marketplace/today"
 )
 

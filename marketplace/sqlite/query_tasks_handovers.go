@@ -3,7 +3,7 @@ package sqlite
 import (
 	"context"
 
-	"settle.example/settle/marketplace/members/leaver"
+	"settle.example/settle/marketplace/amend/leaver"
 	"settle.example/settle/marketplace/today"
 )
 

@@ -460,7 +460,7 @@ func newScheme(t *testing.T) *scheme {
 
 	w.host, w.volunteer = storetest.PersonAt(t, host), storetest.PersonAt(t, volunteer)
 	w.room, w.paused = storetest.AddRoom(t, host, c, 0), storetest.AddRoom(t, host, c, 1)
-	storetest.Do(t, host, bookings.MoveRoom{Room: w.paused, To: core.RoomPaused})
+	storetest.Do(t, host, rooms.SetListingState{Room: w.paused, To: core.RoomPaused})
 	facts := must[rooms.RoomDetail](t)(host.RoomDetail(t.Context(), w.room)).Facts
 	w.draft = storetest.Do(t, host, rooms.ListRoom{Facts: facts, Words: rooms.RoomWords{Title: "Attic once he moves out"}}).Began[0]
 	blocked, away := core.Range{From: w.today + 101, To: w.today + 109}, core.Range{From: w.today + 201, To: w.today + 209}

@@ -13,6 +13,8 @@ import (
 
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/amend/leaver"
+	"settle.example/settle/marketplace/amend/merge"
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
@@ -21,13 +23,11 @@ import (
 	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/imports"
 	"settle.example/settle/marketplace/members"
-	"settle.example/settle/marketplace/members/leaver"
-	"settle.example/settle/marketplace/members/merge"
 	"settle.example/settle/marketplace/payment"
+	"settle.example/settle/marketplace/privacy/giveaway"
 	"settle.example/settle/marketplace/rooms"
-	"settle.example/settle/marketplace/rooms/giveaway"
-	"settle.example/settle/marketplace/rooms/offering"
 	"settle.example/settle/marketplace/safety"
+	"settle.example/settle/marketplace/signup/offering"
 	"settle.example/settle/marketplace/sqlite/storetest"
 	"settle.example/settle/marketplace/volunteers"
 	"settle.example/settle/marketplace/volunteers/match"
@@ -488,9 +488,9 @@ var roomDraws = []commandDraw{
 	draw(func(s *scene) rooms.SetInstantRules {
 		return rooms.SetInstantRules{Room: s.aRoom().ID, RoomRules: core.RoomRules{On: true}}
 	}),
-	draw(func(s *scene) bookings.MoveRoom {
+	draw(func(s *scene) rooms.SetListingState {
 		s.by(s.coordinator)
-		return bookings.MoveRoom{Room: s.aRoom().ID, To: anyOf(s.week, core.RoomLive, core.RoomLive, core.RoomPaused, core.RoomSuspended), Reason: core.ReasonOther}
+		return rooms.SetListingState{Room: s.aRoom().ID, To: anyOf(s.week, core.RoomLive, core.RoomLive, core.RoomPaused, core.RoomSuspended), Reason: core.ReasonOther}
 	}).repeated(2),
 	draw(func(s *scene) rooms.StateCommute {
 		return rooms.StateCommute{Room: s.aRoom().ID, Commute: core.Commute{Site: "RA201", By: "bus", Minutes: 75}}

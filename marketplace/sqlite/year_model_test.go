@@ -10,6 +10,8 @@ import (
 	"strings"
 
 	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/amend/leaver"
+	"settle.example/settle/marketplace/amend/merge"
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
@@ -17,8 +19,6 @@ import (
 	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/imports"
 	"settle.example/settle/marketplace/members"
-	"settle.example/settle/marketplace/members/leaver"
-	"settle.example/settle/marketplace/members/merge"
 	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/safety"
@@ -289,7 +289,7 @@ func (w *week) noteMember(command command.Command, r command.Receipt) {
 		other := w.record(c.Duplicate)
 		other.partedFrom, other.mergedInto, other.phone = other.mergedInto, nil, ""
 		clear(w.sameBed)
-	case bookings.MoveRoom:
+	case rooms.SetListingState:
 		if c.To == core.RoomLive { // that says that they are two beds after all
 			delete(w.sameBed, c.Room)
 		}

@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/amend/leaver"
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/bookings/probable"
@@ -17,11 +18,11 @@ import (
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/imports"
 	"settle.example/settle/marketplace/members"
-	"settle.example/settle/marketplace/members/leaver"
 	"settle.example/settle/marketplace/nights"
 	"settle.example/settle/marketplace/notice/reply"
 	"settle.example/settle/marketplace/notice/thanks"
 	"settle.example/settle/marketplace/payment"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite/storetest"
 	"settle.example/settle/marketplace/today"
@@ -665,7 +666,7 @@ func (w *week) changePlans(lead *colleague, b weekStay) {
 			w.attempt(lead, bookings.AnswerChange{Booking: b.ID, Agree: true})
 		},
 		func() {
-			w.attempt(w.coordinator, bookings.MoveRoom{Room: b.room.ID, To: core.RoomSuspended})
+			w.attempt(w.coordinator, rooms.SetListingState{Room: b.room.ID, To: core.RoomSuspended})
 			w.attempt(lead, bookings.ConfirmBooking{Booking: w.offerNewRoom(lead, guest, core.ID{})})
 		},
 	)()

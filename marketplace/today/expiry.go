@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/rooms"
 )
@@ -50,7 +49,7 @@ func Dismissible() []core.TaskKind {
 // DismissSetting is like [HideSetting], but only hides a yearly reminder for the tax year of the date.
 func DismissSetting(kind core.TaskKind, on core.Date) string {
 	if kind == taskReviewRents || kind == taskReviewLaw {
-		return HideSetting(kind) + "." + command.TaxYearOf(on).From.String()
+		return HideSetting(kind) + "." + rooms.TaxYearOf(on).From.String()
 	}
 	return HideSetting(kind)
 }

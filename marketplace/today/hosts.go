@@ -9,7 +9,7 @@ import (
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/imports"
 	"settle.example/settle/marketplace/rooms"
-	"settle.example/settle/marketplace/rooms/offering"
+	"settle.example/settle/marketplace/signup/offering"
 )
 
 const (

@@ -7,7 +7,7 @@ import (
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/markettest"
 	"settle.example/settle/marketplace/members"
-	"settle.example/settle/marketplace/query"
+	"settle.example/settle/marketplace/progress/recorded"
 	"settle.example/settle/marketplace/today"
 )
 
@@ -71,9 +71,9 @@ func TestAChangeOfAccessThatDidNotTakeEffect(t *testing.T) {
 }
 
 func TestWhoIsRemindedOfAPledge(t *testing.T) {
-	var p *query.Pledge
+	var p *recorded.Pledge
 	start := func(h *home) {
-		h.Pledges = []query.Pledge{{State: core.PledgeOpen}}
+		h.Pledges = []recorded.Pledge{{State: core.PledgeOpen}}
 		p = &h.Pledges[0]
 		p.Owner, p.Org, p.Due = h.ruth.Person, "RXX", friday-1
 	}

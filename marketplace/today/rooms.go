@@ -8,7 +8,7 @@ import (
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/rooms"
-	"settle.example/settle/marketplace/rooms/offering"
+	"settle.example/settle/marketplace/signup/offering"
 )
 
 var listingKinds = map[ListingProblem]core.TaskKind{

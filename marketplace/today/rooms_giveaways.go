@@ -3,7 +3,7 @@ package today
 import (
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/rooms/giveaway"
+	"settle.example/settle/marketplace/privacy/giveaway"
 )
 
 const taskGiveaway core.TaskKind = "private_in_listing"

@@ -6,7 +6,7 @@ import (
 
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/rooms/offering"
+	"settle.example/settle/marketplace/signup/offering"
 )
 
 const (

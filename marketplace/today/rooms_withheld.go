@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/rooms"
@@ -44,7 +43,7 @@ func (r *reader) withheldText(room *core.Room, lead core.ID, blocked []core.Rang
 		return text{
 			title:  who + " has paused " + title + " for you",
 			detail: "Nobody can request the room. You do not need to do anything, unless this is wrong.",
-			ways:   []command.Way{{Label: "Publish listing", Do: bookings.MoveRoom{Room: room.ID, To: core.RoomLive}}},
+			ways:   []command.Way{{Label: "Publish listing", Do: rooms.SetListingState{Room: room.ID, To: core.RoomLive}}},
 		}
 	}
 	return text{

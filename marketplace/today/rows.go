@@ -1,6 +1,7 @@
 package today
 
 import (
+	"settle.example/settle/marketplace/amend/leaver"
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/bookings/probable"
@@ -9,11 +10,10 @@ import (
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/diary"
 	"settle.example/settle/marketplace/imports"
-	"settle.example/settle/marketplace/members/leaver"
 	"settle.example/settle/marketplace/notice"
 	"settle.example/settle/marketplace/notice/coming"
 	"settle.example/settle/marketplace/privacy/accesslog"
-	"settle.example/settle/marketplace/query"
+	"settle.example/settle/marketplace/progress/recorded"
 	"settle.example/settle/marketplace/region"
 	"settle.example/settle/marketplace/rentcap"
 	"settle.example/settle/marketplace/rooms"
@@ -49,7 +49,7 @@ type Rows struct {
 	AwaitedHosts []AwaitedHost
 	Named        []match.Helper
 	AwaitedHelp  []imports.AwaitedVolunteer
-	Pledges      []query.Pledge
+	Pledges      []recorded.Pledge
 
 	Uncounted  []probable.UncountedDoubt     // nights that the person's guests may have slept
 	NotMovedIn map[core.NotMovedIn]core.Date // when a lead last said so

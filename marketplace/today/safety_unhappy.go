@@ -3,9 +3,9 @@ package today
 import (
 	"cmp"
 
-	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/safety"
 )
 
@@ -41,7 +41,7 @@ func (r *reader) unhappyHostText(a *safety.GivenAnswers) text {
 		detail: a.Complaint(),
 		ways:   []command.Way{{Label: "Mark as followed up", Do: safety.FollowUpHost{Booking: a.Booking}}},
 	}
-	pause := bookings.MoveRoom{Room: room.ID, To: core.RoomPaused}
+	pause := rooms.SetListingState{Room: room.ID, To: core.RoomPaused}
 	switch clearance, err := command.RoomClearance(r.View(), room); {
 	case err != nil || clearance.Stopped:
 		t.also = "Ask " + r.overseer() + " before you contact the host."

@@ -57,7 +57,7 @@ func TestAHostWhoAnswersHerselfKeepsHerCalendar(t *testing.T) {
 	room := hana.listRoom()
 	w.rest(w.all...)
 	expect.Equal(t, tom.room(room).Keeper, hana.Device())
-	_, err := tom.Do(t.Context(), bookings.MoveRoom{Room: room, To: core.RoomPaused})
+	_, err := tom.Do(t.Context(), rooms.SetListingState{Room: room, To: core.RoomPaused})
 	expect.Equal(t, core.CodeOf(err), core.NotAllowed)
 }
 
@@ -100,7 +100,7 @@ func TestALeadBlocksNightsAndTheHostCanUndoIt(t *testing.T) {
 
 func TestALeadPausesARoomButCannotEndTheHostsOwnPause(t *testing.T) {
 	w, sue, hana, room := hostWhoLetsLeadsAnswer(t)
-	pause, publish := bookings.MoveRoom{Room: room, To: core.RoomPaused}, bookings.MoveRoom{Room: room, To: core.RoomLive}
+	pause, publish := rooms.SetListingState{Room: room, To: core.RoomPaused}, rooms.SetListingState{Room: room, To: core.RoomLive}
 	sue.do(pause)
 	sue.do(publish)
 	sue.do(pause)
@@ -147,8 +147,8 @@ func TestALeadHearsThatAHostHasStopped(t *testing.T) {
 	sue.do(bookings.AcceptBooking{Booking: booking.Began[0]})
 	sue.do(bookings.ConfirmBooking{Booking: booking.Began[0]})
 	w.converge(w.all...)
-	hana.do(bookings.MoveRoom{Room: room, To: core.RoomRetired})
-	hana.do(bookings.MoveRoom{Room: spare, To: core.RoomRetired})
+	hana.do(rooms.SetListingState{Room: room, To: core.RoomRetired})
+	hana.do(rooms.SetListingState{Room: spare, To: core.RoomRetired})
 	w.converge(w.all...)
 
 	detail := must(sue.BookingDetail(t.Context(), booking.Began[0]))
@@ -168,7 +168,7 @@ func TestALeadHearsThatAHostWhoHasStoppedWantsAnEarlierEnd(t *testing.T) {
 		nights := must(hana.BookingDetail(t.Context(), booking)).Dates
 		nights.To += shift
 		hana.do(bookings.ProposeChange{Booking: booking, Dates: nights})
-		hana.do(bookings.MoveRoom{Room: room, To: core.RoomRetired})
+		hana.do(rooms.SetListingState{Room: room, To: core.RoomRetired})
 		w.converge(w.all...)
 		expect.Equal(t, strings.Contains(sue.details(), "has asked for the stay to end on "+nights.To.Long()), isEarlier)
 	}

@@ -22,6 +22,7 @@ import (
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/guests"
+	"settle.example/settle/marketplace/members"
 )
 
 // form records an arrival or changes one. Its controls edit a copy of what is stored, so a value that has no control,
@@ -141,9 +142,9 @@ func (f *form) fields() fyne.CanvasObject {
 func (f *form) email() *xwidget.Field {
 	address := &f.personal.Email
 	field := f.text("Email", "", 250, address)
-	f.readers = append(f.readers, func() { *address = command.BareEmail(*address) })
+	f.readers = append(f.readers, func() { *address = members.BareEmail(*address) })
 	return f.require(field, "Enter one email address, like name@example.org", func() bool {
-		_, err := command.CheckEmail(*address)
+		_, err := members.CheckEmail(*address)
 		return err == nil || *address == f.was.Personal.Email
 	})
 }

@@ -210,7 +210,7 @@ func (s *screen) askTeam(role core.TeamRole) {
 			Title: role.Label() + " for " + name(s.detail), Body: roleHints[role], Verb: "Save", Toast: "Saved.",
 			Fields: append(fields, xwidget.NewField("Phone or email", "These contact details will appear in the arrival pack", contact)),
 			Command: func() command.Command {
-				c := arrivals.NameTeam{Arrival: s.journey.Arrival, Role: role, Name: outside.Text(), Contact: command.BareEmail(contact.Text())}
+				c := arrivals.NameTeam{Arrival: s.journey.Arrival, Role: role, Name: outside.Text(), Contact: members.BareEmail(contact.Text())}
 				if c.Name == "" {
 					c.Person, _ = core.ParseID(who.Value()) // zero for nobody
 				}

@@ -16,6 +16,7 @@ import (
 	"settle.example/settle/marketplace/arrivals/roster"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 )
 
 // namesShown is how many names a dialog lists before it only counts.
@@ -119,7 +120,7 @@ func (s *screen) nameTeam(people []*roster.Person) {
 			xwidget.NewField("Role", "", role), memberField, outsiderField, xwidget.NewField("Phone or email for the arrival pack (optional)", "", contact),
 		},
 		Command: func() command.Command {
-			c := arrivals.NameTeam{Role: teamRoles[role.Selected], Name: strings.TrimSpace(outsider.Text()), Contact: command.BareEmail(contact.Text())}
+			c := arrivals.NameTeam{Role: teamRoles[role.Selected], Name: strings.TrimSpace(outsider.Text()), Contact: members.BareEmail(contact.Text())}
 			c.Person, _ = core.ParseID(member.Value()) // zero for nobody
 			switch {
 			case c.Person.IsZero() && c.Role == core.TeamLead:

@@ -9,6 +9,7 @@ import (
 
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui/bookcall"
+	"settle.example/settle/app/ui/forms"
 	"settle.example/settle/app/ui/parts"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
@@ -36,7 +37,7 @@ func (s *screen) addEmails(t *toolbar) {
 	if !isLead || s.isOwnRoom() || s.isOnlooker() || !thanks.Hosted(&s.b.room.Room, &s.b.BookingDetail) {
 		return
 	}
-	thank := standing.Thank(s.desk, func(ctx context.Context) (thanks.Email, error) { return thanks.Host(ctx, s.data, s.id) })
+	thank := forms.Thank(s.desk, func(ctx context.Context) (thanks.Email, error) { return thanks.Host(ctx, s.data, s.id) })
 	if len(t.shown) == 0 && !s.mustAnswer() && !s.b.room.Clearance.Stopped {
 		t.main("Thank the host", thank)
 	} else {

@@ -13,6 +13,7 @@ import (
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/safety"
 )
 
@@ -62,14 +63,14 @@ func TestTheTimelineKeepsOverlappingStaysApart(t *testing.T) {
 
 func TestTheTimelineHasEveryRoomAndShadesWhatCannotBeBooked(t *testing.T) {
 	s := smallscheme.New(t)
-	rooms, hosts := map[string]core.ID{}, map[string]core.ID{}
+	roomIDs, hosts := map[string]core.ID{}, map[string]core.ID{}
 	for _, title := range []string{"Attic", "Box room", "Cabin", "Den", "En-suite"} {
 		hosts[title] = s.Member("Pat Lane")
-		rooms[title] = s.Room(hosts[title], titled(title))
+		roomIDs[title] = s.Room(hosts[title], titled(title))
 	}
-	confirm(s, rooms["Box room"], requestWeek(s, rooms["Box room"], "Joy", 6))
-	s.Do(s.Founder, bookings.MoveRoom{Room: rooms["Cabin"], To: core.RoomPaused})
-	s.Do(s.Founder, bookings.MoveRoom{Room: rooms["En-suite"], To: core.RoomRetired})
+	confirm(s, roomIDs["Box room"], requestWeek(s, roomIDs["Box room"], "Joy", 6))
+	s.Do(s.Founder, rooms.SetListingState{Room: roomIDs["Cabin"], To: core.RoomPaused})
+	s.Do(s.Founder, rooms.SetListingState{Room: roomIDs["En-suite"], To: core.RoomRetired})
 	lead := s.Join("Tom Price", "RTP", core.RoleLead) // Joy is not his guest
 	s.Do(s.Founder, safety.StopPlacements{Subject: hosts["Den"]})
 	d, _ := show(t, s, lead, asTimeline)

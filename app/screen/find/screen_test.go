@@ -335,8 +335,8 @@ func scrollTo(t *testing.T, list *xwidget.RowList, row int) {
 func TestRoomsThatComeAndGoDoNotMoveTheList(t *testing.T) {
 	k := newMarket(t)
 	k.addLofts(16)
-	pause := func(room core.ID) command.Command { return bookings.MoveRoom{Room: room, To: core.RoomPaused} }
-	publish := func(room core.ID) command.Command { return bookings.MoveRoom{Room: room, To: core.RoomLive} }
+	pause := func(room core.ID) command.Command { return rooms.SetListingState{Room: room, To: core.RoomPaused} }
+	publish := func(room core.ID) command.Command { return rooms.SetListingState{Room: room, To: core.RoomLive} }
 	k.Do(k.Founder, pause(k.quiet))
 	far := k.Room(k.Member("Tom Hale"), at("GU4", 5126, -45))
 	k.Do(k.Founder, pause(far))

@@ -72,7 +72,7 @@ func (s *memberOffer) findMailbox() {
 	org := s.desk.Me().Org
 	ui.Load(s.desk.Work(), &s.addressing, func(ctx context.Context) (command.Words, error) { return s.data.Words(ctx, org) },
 		func(words command.Words, _ error) { // without an address, the page says where to look
-			s.offer.scheme.Email, _ = command.CheckEmail(words.Current(org, "mailbox", command.English).Text)
+			s.offer.scheme.Email, _ = members.CheckEmail(words.Current(org, "mailbox", command.English).Text)
 		})
 }
 

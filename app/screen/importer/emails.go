@@ -9,8 +9,8 @@ import (
 
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
+	"settle.example/settle/app/ui/forms"
 	"settle.example/settle/app/ui/listing"
-	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/core"
@@ -107,11 +107,11 @@ func (s *screen) thank() {
 	plan := s.plan
 	read := func(ctx context.Context) ([]members.KnownMember, error) { return plan.Members(ctx, s.store) }
 	ui.LoadOrFail(s.desk, new(ui.Latest), read, func(people []members.KnownMember) {
-		var all []standing.ThanksEmail
+		var all []forms.ThanksEmail
 		for _, m := range people {
-			all = append(all, standing.ThanksEmail{To: m.ID, Name: m.Name, Draft: thanks.Offered})
+			all = append(all, forms.ThanksEmail{To: m.ID, Name: m.Name, Draft: thanks.Offered})
 		}
-		standing.DraftThanks(s.desk, s.store, all...)
+		forms.DraftThanks(s.desk, s.store, all...)
 	})
 }
 

@@ -8,13 +8,12 @@ import (
 
 	"settle.example/settle/assets"
 	"settle.example/settle/internal/written"
-	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/imports"
 	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/rooms"
-	"settle.example/settle/marketplace/rooms/offering"
+	"settle.example/settle/marketplace/signup/offering"
 )
 
 // newRoom creates a room with its home, rules, blocked nights and photos in one atomic command.
@@ -210,7 +209,7 @@ func (a *answers) changes(ref *assets.Reference, d *rooms.RoomDetail, was *answe
 	}
 	all = append(all, a.photoChanges(d.ID, was)...)
 	if live && d.StateNow != core.RoomLive {
-		all = append(all, bookings.MoveRoom{Room: d.ID, To: core.RoomLive}, offering.Send{Room: d.ID})
+		all = append(all, rooms.SetListingState{Room: d.ID, To: core.RoomLive}, offering.Send{Room: d.ID})
 	}
 	return all
 }

@@ -10,7 +10,7 @@ import (
 	"settle.example/settle/app/ui/parts"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace/rooms"
-	"settle.example/settle/marketplace/rooms/offering"
+	"settle.example/settle/marketplace/signup/offering"
 )
 
 // aside says what happens next, and who can see the answers.

@@ -13,7 +13,7 @@ import (
 	"settle.example/settle/internal/written"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/region"
-	"settle.example/settle/marketplace/rooms/offering"
+	"settle.example/settle/marketplace/signup/offering"
 )
 
 // anotherHome is the option for a home that is not there yet.

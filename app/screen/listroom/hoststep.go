@@ -12,7 +12,6 @@ import (
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/members"
 )
@@ -143,7 +142,7 @@ func (h *hostStep) ownerChanged(was, is *answers) {
 }
 
 func (h *hostStep) read(a *answers) {
-	a.Phone, a.Email = strings.TrimSpace(h.phone.Text()), command.BareEmail(h.email.Text())
+	a.Phone, a.Email = strings.TrimSpace(h.phone.Text()), members.BareEmail(h.email.Text())
 	if h.s.room != nil {
 		return
 	}
@@ -177,7 +176,7 @@ func (h *hostStep) check(a *answers, _ validation) {
 	unreadable := saved.Phone+saved.Email == "" && (!saved.PhoneIn.IsZero() || !saved.EmailIn.IsZero())
 	needed := h.s.room == nil && (a.Managed || a.inOwnHome() && !unreadable)
 	setError(h.fPhone, needed && a.Phone+a.Email == "", "Enter a phone number or an email address.")
-	if _, err := command.CheckEmail(a.Email); err != nil && a.Email != h.s.was.Email {
+	if _, err := members.CheckEmail(a.Email); err != nil && a.Email != h.s.was.Email {
 		h.fEmail.SetError(core.Sentence(err))
 	}
 }

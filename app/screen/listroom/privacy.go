@@ -3,7 +3,7 @@ package listroom
 import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace/rooms/giveaway"
+	"settle.example/settle/marketplace/privacy/giveaway"
 )
 
 // checkPrivacy asks before saving words that give away the home.

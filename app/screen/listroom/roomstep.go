@@ -12,7 +12,7 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/rooms"
-	"settle.example/settle/marketplace/rooms/offering"
+	"settle.example/settle/marketplace/signup/offering"
 )
 
 // roomStep describes the room. Only an organisation's room needs any of it: a title.

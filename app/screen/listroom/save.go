@@ -11,8 +11,8 @@ import (
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/imports"
-	"settle.example/settle/marketplace/rooms/offering"
 	"settle.example/settle/marketplace/safety"
+	"settle.example/settle/marketplace/signup/offering"
 )
 
 // nameButtons says what saving will do.

@@ -14,8 +14,8 @@ import (
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/rooms"
-	"settle.example/settle/marketplace/rooms/offering"
 	"settle.example/settle/marketplace/safety"
+	"settle.example/settle/marketplace/signup/offering"
 )
 
 // Data is what the page reads, and where photos are kept.

@@ -6,9 +6,9 @@ import (
 
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/marketplace/amend/merge"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/members/merge"
 	"settle.example/settle/marketplace/rooms"
 )
 

@@ -16,12 +16,11 @@ import (
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/query"
 	"settle.example/settle/marketplace/rooms"
-	"settle.example/settle/marketplace/rooms/offering"
+	"settle.example/settle/marketplace/signup/offering"
 )
 
 // roomPage is the page of one room: its requests, calendar, price and state.
@@ -282,7 +281,7 @@ func (s *roomPage) moves() []fyne.CanvasObject {
 }
 
 func (s *roomPage) move(to core.RoomState, toast string) {
-	s.desk.Act(bookings.MoveRoom{Room: s.d.ID, To: to}, s.desk.Sharing().WithDelay(toast), nil)
+	s.desk.Act(rooms.SetListingState{Room: s.d.ID, To: to}, s.desk.Sharing().WithDelay(toast), nil)
 }
 
 // guests lists who stays and who comes, or nothing where nobody does.

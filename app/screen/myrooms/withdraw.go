@@ -15,6 +15,7 @@ import (
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms"
 )
 
 // stopIfAsked follows "Stop offering room" on the listing's page.
@@ -90,7 +91,7 @@ func (s *roomPage) askAboutGuests(to core.RoomState, guests []*guestQuestion) {
 			all.Commands = append(all.Commands, q.commands()...)
 		}
 		if s.d.State != to {
-			all.Commands = append(all.Commands, bookings.MoveRoom{Room: s.d.ID, To: to})
+			all.Commands = append(all.Commands, rooms.SetListingState{Room: s.d.ID, To: to})
 		}
 		return all
 	}

@@ -13,6 +13,7 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/pack"
 )
 
@@ -192,7 +193,7 @@ func (s *screen) sentBanner() fyne.CanvasObject {
 }
 
 func hasEmail(p *pack.Pack) bool {
-	address, _ := command.CheckEmail(p.Arrival.Email) // empty unless it is one address
+	address, _ := members.CheckEmail(p.Arrival.Email) // empty unless it is one address
 	return address != ""
 }
 

@@ -7,7 +7,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"settle.example/settle/app/ui"
-	"settle.example/settle/app/ui/standing"
+	"settle.example/settle/app/ui/forms"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
@@ -33,7 +33,7 @@ func (s *screen) monthActions() (actions []fyne.CanvasObject) {
 	if statements, _ := m.Statements(); len(statements) > 0 { // a month that has not been exported has none
 		offer(false, "Rent emails", func() { s.offerEmails(m, nil) })
 	}
-	actions = append(actions, standing.ThankPaidHostsButtons(s.desk, s.data, hosts)...)
+	actions = append(actions, forms.ThankPaidHostsButtons(s.desk, s.data, hosts)...)
 	sum := hosts.Total()
 	allSent := len(hosts) > 0 && progress.IsAsListed()
 	if slices.ContainsFunc(hosts, func(b payment.Balance) bool { return len(b.Payments) > 0 }) {

@@ -9,7 +9,7 @@ import (
 
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
-	"settle.example/settle/app/ui/standing"
+	"settle.example/settle/app/ui/forms"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/core"
@@ -75,7 +75,7 @@ func newApprovals(s *screen) *approvals {
 			s.fill()
 		})
 	})
-	t.tell = ui.CompactButton(xwidget.Secondary, "Email the people just approved", func() { standing.DraftThanks(s.desk, s.data, t.justApproved()...) })
+	t.tell = ui.CompactButton(xwidget.Secondary, "Email the people just approved", func() { forms.DraftThanks(s.desk, s.data, t.justApproved()...) })
 	all := container.NewGridWrap(fyne.NewSize(170, look.InputHeight), t.all)
 	t.card = xwidget.NewPlainCard(xwidget.Frame(xwidget.Edges{Top: xwidget.Bar(xwidget.Row(look.Space8, xwidget.Inset(0, 0, 0, -3, all), t.record, t.tell))}, t.grid)) // its box is above those of the rows
 	return t
@@ -177,10 +177,10 @@ func (t *approvals) showBar() {
 	t.card.Refresh()
 }
 
-func (t *approvals) justApproved() (all []standing.ThanksEmail) {
+func (t *approvals) justApproved() (all []forms.ThanksEmail) {
 	for _, a := range t.s.safety.approvals {
 		if a.State == safety.Approved && a.MayRecord && t.wasWaiting[a.Person] {
-			all = append(all, standing.ThanksEmail{To: a.Person, Name: a.Name, Draft: thanks.Approved})
+			all = append(all, forms.ThanksEmail{To: a.Person, Name: a.Name, Draft: thanks.Approved})
 		}
 	}
 	return all

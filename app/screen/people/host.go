@@ -17,7 +17,7 @@ import (
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/members/profile"
+	"settle.example/settle/marketplace/profile"
 )
 
 // hostRecord is what the page of a host or volunteer shows.

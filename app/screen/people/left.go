@@ -11,10 +11,10 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/parts"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/marketplace/amend/leaver"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/computer"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/members/leaver"
 	"settle.example/settle/marketplace/query"
 	"settle.example/settle/marketplace/safety"
 )

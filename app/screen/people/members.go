@@ -10,8 +10,8 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/members/profile"
 	"settle.example/settle/marketplace/payment"
+	"settle.example/settle/marketplace/profile"
 	"settle.example/settle/marketplace/query"
 	"settle.example/settle/marketplace/safety"
 )

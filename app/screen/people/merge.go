@@ -12,10 +12,10 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/plural"
+	"settle.example/settle/marketplace/amend/merge"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/members"
-	"settle.example/settle/marketplace/members/merge"
 	"settle.example/settle/marketplace/query"
 	"settle.example/settle/marketplace/safety"
 )

@@ -6,8 +6,8 @@ import (
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/ui/uitest/smallscheme"
 	"settle.example/settle/internal/test/expect"
+	"settle.example/settle/marketplace/amend/merge"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/members/merge"
 )
 
 func TestOnlyTheirOwnLeadsAreOfferedAMerge(t *testing.T) {

@@ -9,7 +9,7 @@ import (
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/members"
-	"settle.example/settle/marketplace/members/profile"
+	"settle.example/settle/marketplace/profile"
 	"settle.example/settle/marketplace/query"
 )
 

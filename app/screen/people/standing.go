@@ -10,7 +10,6 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/forms"
-	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace/caution"
 	"settle.example/settle/marketplace/command"
@@ -106,12 +105,12 @@ func (s *screen) checksPart(p memberStanding, d *drawer) fyne.CanvasObject {
 	if len(a.Made) > 0 {
 		d.addRare(acts, xwidget.Secondary, "Correct a mistake", func() { s.removeChecks(p) })
 	}
-	label, email := "Thank them for offering", standing.ThanksEmail{To: a.Person, Draft: thanks.Offered}
+	label, email := "Thank them for offering", forms.ThanksEmail{To: a.Person, Draft: thanks.Offered}
 	if a.State == safety.Approved {
 		label, email.Draft = "Email their approval", thanks.Approved
 	}
 	if a.State != safety.Expired {
-		d.addRare(acts, xwidget.Secondary, label, func() { standing.DraftThanks(s.desk, s.data, email) })
+		d.addRare(acts, xwidget.Secondary, label, func() { forms.DraftThanks(s.desk, s.data, email) })
 	}
 	part.Add(acts)
 	return part

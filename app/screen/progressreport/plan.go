@@ -9,7 +9,7 @@ import (
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/progress"
-	"settle.example/settle/marketplace/query"
+	"settle.example/settle/marketplace/progress/recorded"
 )
 
 // usualDays is how far ahead a new pledge is due, unless the date is changed.
@@ -43,7 +43,7 @@ func (s *screen) planParts() []fyne.CanvasObject {
 	return parts
 }
 
-func (s *screen) pledgeRow(p query.Pledge) fyne.CanvasObject {
+func (s *screen) pledgeRow(p recorded.Pledge) fyne.CanvasObject {
 	tone := map[core.PledgeState]look.Tone{core.PledgeOpen: look.Warning, core.PledgeDone: look.Success}[p.State]
 	if p.Overdue(s.progress.Today) {
 		tone = look.Danger
@@ -69,11 +69,11 @@ func (s *screen) pledgeRow(p query.Pledge) fyne.CanvasObject {
 
 func (s *screen) addPledge(item progress.Item) {
 	made := core.PledgeMade{Owner: s.desk.Me().Person, Due: s.progress.Today + usualDays, Item: item.Key}
-	s.editPledge("Make a pledge", query.Pledge{PledgeMade: made, Text: item.Pledge})
+	s.editPledge("Make a pledge", recorded.Pledge{PledgeMade: made, Text: item.Pledge})
 }
 
 // editPledge changes a pledge, or makes one that has no ID yet.
-func (s *screen) editPledge(title string, p query.Pledge) {
+func (s *screen) editPledge(title string, p recorded.Pledge) {
 	var owners []progress.Choice
 	for _, m := range s.members {
 		if id := m.Person.ID; id == p.Owner || !m.AlwaysOn && s.progress.Leads(s.org) && s.progress.System.MayOwnPledge(id, s.org, s.progress.Today) {

@@ -11,8 +11,8 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms"
 )
 
 // beside is a screen with the navigation's width taken off at its left, as it stands in the window, and scrolled.
@@ -37,7 +37,7 @@ func TestPictures(t *testing.T) {
 	overlay(t, d, "room-suspend")
 
 	suspended := q.Room(q.Member("Ruth Adams"), incomplete)
-	q.Do(q.Founder, bookings.MoveRoom{Room: suspended, To: core.RoomSuspended, Reason: core.ReasonHomeRepairs})
+	q.Do(q.Founder, rooms.SetListingState{Room: suspended, To: core.RoomSuspended, Reason: core.ReasonHomeRepairs})
 	shots(t, d, "room-suspended", beside{room.New(d, q.Founder.Store, searched(suspended))})
 
 	shots(t, d, "room-sent", asked{t, d, room.New(d, q.Founder.Store, q.forNgozi())})

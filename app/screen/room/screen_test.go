@@ -189,11 +189,11 @@ func TestRoomsThatCannotBeAskedFor(t *testing.T) {
 	q.Now = q.Now.AddDate(0, 7, 0)
 	autumn := q.route().Set("arrive", "2027-09-01").Set("leave", "2027-09-15")
 	closed(autumn, "more than 6 months since the host confirmed that this room is available")
-	q.Do(q.Founder, bookings.MoveRoom{Room: q.id, To: core.RoomSuspended, Reason: core.ReasonHomeRepairs})
+	q.Do(q.Founder, rooms.SetListingState{Room: q.id, To: core.RoomSuspended, Reason: core.ReasonHomeRepairs})
 	closed(autumn, "A coordinator has suspended this room. Reason: repairs in the home.")
-	q.Do(q.Founder, bookings.MoveRoom{Room: q.id, To: core.RoomPaused})
+	q.Do(q.Founder, rooms.SetListingState{Room: q.id, To: core.RoomPaused})
 	closed(autumn, "The host has paused this listing.")
-	q.Do(q.host, bookings.MoveRoom{Room: q.id, To: core.RoomRetired})
+	q.Do(q.host, rooms.SetListingState{Room: q.id, To: core.RoomRetired})
 	closed(autumn, "no longer offered")
 }
 

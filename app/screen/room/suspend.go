@@ -7,9 +7,9 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms"
 )
 
 // suspendReasons are those for which a coordinator suspends a room.
@@ -58,13 +58,13 @@ func (s *screen) openSuspend() {
 			if err != nil {
 				field.SetError("Select a reason.")
 			}
-			return bookings.MoveRoom{Room: s.d.ID, To: core.RoomSuspended, Reason: why}
+			return rooms.SetListingState{Room: s.d.ID, To: core.RoomSuspended, Reason: why}
 		},
 	}.Show(s.desk)
 }
 
 // liftSuspension offers the room again.
 func (s *screen) liftSuspension() {
-	s.desk.Act(bookings.MoveRoom{Room: s.d.ID, To: core.RoomLive}, "The suspension has been lifted. "+
+	s.desk.Act(rooms.SetListingState{Room: s.d.ID, To: core.RoomLive}, "The suspension has been lifted. "+
 		"The listing is live again.", nil)
 }

@@ -5,8 +5,8 @@ import (
 
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms"
 )
 
 func TestSuspending(t *testing.T) {
@@ -29,7 +29,7 @@ func TestARefusedSuspension(t *testing.T) {
 	q := newQuietRoom(t)
 	w := q.open(q.route())
 	w.press(t, "Suspend this room")
-	q.Do(q.Founder, bookings.MoveRoom{Room: q.id, To: core.RoomSuspended, Reason: core.ReasonOther})
+	q.Do(q.Founder, rooms.SetListingState{Room: q.id, To: core.RoomSuspended, Reason: core.ReasonOther})
 	uitest.Choose(t, w.Desk, core.ReasonPrice.Label())
 	uitest.Answer(t, w.Desk, "Suspend room")
 	uitest.Wants(t, w.LastDialog().Content, "This listing’s status is already “Suspended”.")

@@ -8,7 +8,6 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/rooms"
@@ -55,7 +54,7 @@ func (s *screen) withhold() {
 		Command: func() command.Command {
 			switch howLong.Value() {
 			case untilFurtherNotice:
-				return bookings.MoveRoom{Room: s.d.ID, To: core.RoomPaused}
+				return rooms.SetListingState{Room: s.d.ID, To: core.RoomPaused}
 			case noLonger:
 				return rooms.OpenDates{Room: s.d.ID, Ranges: withheld}
 			}
@@ -75,5 +74,5 @@ func (s *screen) effectOfWithholding() string {
 }
 
 func (s *screen) resumeForHost() {
-	s.desk.Act(bookings.MoveRoom{Room: s.d.ID, To: core.RoomLive}, "The listing is live again.", nil)
+	s.desk.Act(rooms.SetListingState{Room: s.d.ID, To: core.RoomLive}, "The listing is live again.", nil)
 }

@@ -139,7 +139,7 @@ func (f *form) askWhoToCall() fyne.CanvasObject {
 func (f *form) askAboutEmails() fyne.CanvasObject {
 	mailbox := f.ask("Your team’s mailbox", "For guests’ questions, hosts’ replies and offers of rooms or help.",
 		f.stored.words.Current(f.desk.Me().Org, topicMailbox, command.English).Text, func(text string) (command.Command, error) {
-			address, err := command.CheckEmail(text)
+			address, err := members.CheckEmail(text)
 			return f.packText(topicMailbox, address), err
 		})
 	domains := f.ask("Work email domains that can receive guests’ details (optional)",

@@ -6,7 +6,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"settle.example/settle/app/ui"
-	"settle.example/settle/app/ui/standing"
+	"settle.example/settle/app/ui/forms"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
@@ -135,7 +135,7 @@ func (s *screen) leadButtons(g group) (row buttonRow) {
 	p := g[0]
 	row = s.coverButton(p)
 	if thanks.Helped(p.State) && isLead(s.desk.Me()) && !isOwn(s.desk.Me(), p) {
-		row.add(xwidget.Primary, "Thank the volunteer", standing.Thank(s.desk, func(ctx context.Context) (thanks.Email, error) {
+		row.add(xwidget.Primary, "Thank the volunteer", forms.Thank(s.desk, func(ctx context.Context) (thanks.Email, error) {
 			return thanks.Volunteer(ctx, s.data, p.Pairing)
 		}))
 	}

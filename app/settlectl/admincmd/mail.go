@@ -123,7 +123,7 @@ const testHandshakeWait = 30 * time.Second
 // Run needs no data folder.
 func (c *mailTestCmd) Run(e *cli.Env) error {
 	c.MailReplyTo = cmp.Or(c.MailReplyTo, c.MailFrom, c.To)
-	to, err := command.CheckEmail(cmp.Or(strings.TrimSpace(c.To), "?"))
+	to, err := members.CheckEmail(cmp.Or(strings.TrimSpace(c.To), "?"))
 	if err != nil {
 		return err
 	}

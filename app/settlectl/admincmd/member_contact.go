@@ -105,7 +105,7 @@ func (f contactFlags) check() error {
 	if len([]rune(f.Phone)) > core.MaxName {
 		return core.Errorf(core.Invalid, "Enter a phone number, like 07700 900123.")
 	}
-	_, err := command.CheckEmail(f.Email)
+	_, err := members.CheckEmail(f.Email)
 	return err
 }
 

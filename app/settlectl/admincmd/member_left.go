@@ -5,10 +5,10 @@ import (
 	"strings"
 
 	"settle.example/settle/app/settlectl/cli"
+	"settle.example/settle/marketplace/amend/leaver"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/members"
-	"settle.example/settle/marketplace/members/leaver"
 	"settle.example/settle/marketplace/query"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite"

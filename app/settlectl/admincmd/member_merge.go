@@ -2,10 +2,10 @@ package admincmd
 
 import (
 	"settle.example/settle/app/settlectl/cli"
-	"settle.example/settle/internal/written"
+	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/amend/merge"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/members/merge"
 	"settle.example/settle/marketplace/query"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite"
@@ -28,7 +28,7 @@ func (c *memberMergeCmd) Run(e *cli.Env) error {
 		if err != nil {
 			return err
 		}
-		var choices written.MergeChoices
+		var choices amend.MergeChoices
 		if _, err := e.Do(s, merge.Merge{Keep: keep, Duplicate: duplicate, Choices: &choices}); err != nil {
 			return err
 		}
@@ -123,7 +123,7 @@ func (c *memberSameBedCmd) Run(e *cli.Env) error {
 		if err != nil {
 			return err
 		}
-		var choices written.MergeChoices
+		var choices amend.MergeChoices
 		if _, err := e.Do(s, merge.KeepListing{Keep: keep, Other: other, Choices: &choices}); err != nil {
 			return err
 		}

@@ -6,8 +6,8 @@ import (
 	"settle.example/settle/app/settlectl/cli"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/members/profile"
 	"settle.example/settle/marketplace/payment"
+	"settle.example/settle/marketplace/profile"
 	"settle.example/settle/marketplace/sqlite"
 )
 

@@ -9,7 +9,7 @@ import (
 	"settle.example/settle/internal/written"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/members/profile"
+	"settle.example/settle/marketplace/profile"
 	"settle.example/settle/marketplace/query"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite"

@@ -8,6 +8,7 @@ import (
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/marketplace/today"
@@ -28,7 +29,7 @@ func concernIn(c command.Command) (about safety.Report, given bool) {
 		return safety.Report{Pairing: c.Pairing, AboutGuest: true}, c.Reason == unsafe
 	case volunteers.TakeBackPairing:
 		return safety.Report{Pairing: c.Pairing}, c.Reason == unsafe
-	case bookings.MoveRoom:
+	case rooms.SetListingState:
 		return safety.Report{Person: c.Room}, c.Reason == unsafe
 	case arrivals.CloseArrival:
 		return safety.Report{Person: c.Arrival}, c.Reason == unsafe

@@ -3,7 +3,7 @@ package cli
 import (
 	"slices"
 
-	"settle.example/settle/internal/written"
+	"settle.example/settle/marketplace/amend"
 	"settle.example/settle/marketplace/caution"
 	"settle.example/settle/marketplace/computer"
 	"settle.example/settle/marketplace/safety"
@@ -48,7 +48,7 @@ func (e *Env) WarnOnce(warnings ...string) {
 }
 
 // WarnOfDroppedValues reports the values that a merge has not kept.
-func WarnOfDroppedValues(e *Env, choices *written.MergeChoices) {
+func WarnOfDroppedValues(e *Env, choices *amend.MergeChoices) {
 	for _, d := range choices.Found {
 		e.Warn(d.Sentence())
 	}

@@ -21,9 +21,9 @@ import (
 	"settle.example/settle/marketplace/notice"
 	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/privacy/accesslog"
+	"settle.example/settle/marketplace/privacy/giveaway"
 	"settle.example/settle/marketplace/rentcap"
 	"settle.example/settle/marketplace/rooms"
-	"settle.example/settle/marketplace/rooms/giveaway"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/volunteers"
 	"settle.example/settle/marketplace/volunteers/match"
@@ -194,7 +194,7 @@ func CommandLine(c command.Command) string {
 		return ShellLine("keeper", ShortID(c.Room), "--take-over")
 	case volunteers.TakeOffer:
 		return ShellLine("keeper", ShortID(c.Offer), "--take-over")
-	case bookings.MoveRoom:
+	case rooms.SetListingState:
 		if c.To == core.RoomPaused {
 			return ShellLine("listing pause", ShortID(c.Room))
 		}

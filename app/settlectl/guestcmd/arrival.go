@@ -5,15 +5,14 @@ import (
 	"strings"
 
 	"settle.example/settle/app/settlectl/cli"
-	"settle.example/settle/internal/written"
 	"settle.example/settle/marketplace/amend"
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/arrivals/travel"
 	"settle.example/settle/marketplace/caution"
-	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/diary"
 	"settle.example/settle/marketplace/history"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -68,8 +67,8 @@ type arrivalDetailOut struct {
 // Run shows it.
 func (c *ArrivalCmd) Run(e *cli.Env) error {
 	if c.Email != nil {
-		*c.Email = command.BareEmail(*c.Email)
-		if _, err := command.CheckEmail(*c.Email); err != nil {
+		*c.Email = members.BareEmail(*c.Email)
+		if _, err := members.CheckEmail(*c.Email); err != nil {
 			return err
 		}
 	}
@@ -199,7 +198,7 @@ func mergeArrivals(e *cli.Env, s *sqlite.Store, id core.ID, other string) (core.
 	if err != nil {
 		return id, err
 	}
-	var choices written.MergeChoices
+	var choices amend.MergeChoices
 	r, err := s.Do(e.Ctx, amend.SamePerson{Arrival: id, Other: twin, Choices: &choices})
 	if err != nil {
 		return id, err

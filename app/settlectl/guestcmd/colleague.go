@@ -8,6 +8,7 @@ import (
 	"settle.example/settle/internal/written"
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/marketplace/volunteers/match"
 )
@@ -100,7 +101,7 @@ func (f *colleagueFlags) save(e *cli.Env, s *sqlite.Store, record arrivals.Recor
 	cli.SetIfGiven(&record.Manager, f.Manager)
 	cli.SetIfGiven(&record.MatchBy, f.MatchBy)
 	if f.Email != nil {
-		if record.Personal.Email, err = command.CheckEmail(*f.Email); err != nil {
+		if record.Personal.Email, err = members.CheckEmail(*f.Email); err != nil {
 			return err
 		}
 	}

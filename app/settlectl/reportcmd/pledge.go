@@ -9,7 +9,7 @@ import (
 	"settle.example/settle/app/settlectl/cli"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/progress"
-	"settle.example/settle/marketplace/query"
+	"settle.example/settle/marketplace/progress/recorded"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -35,7 +35,7 @@ type pledgeOut struct {
 	Overdue   bool             `json:"overdue"`
 }
 
-func pledgesOut(p *progress.Progress, pledges []query.Pledge) ([]pledgeOut, func(*cli.Paper)) {
+func pledgesOut(p *progress.Progress, pledges []recorded.Pledge) ([]pledgeOut, func(*cli.Paper)) {
 	out := []pledgeOut{}
 	var rows [][]string
 	for _, x := range pledges {
@@ -131,7 +131,7 @@ func changePledge(e *cli.Env, typed, owner string, change progress.ChangePledge)
 	return withProgress(e, "", func(s *sqlite.Store, p *progress.Progress, _ string) (err error) {
 		change.Pledge, err = cli.Pick("a pledge", typed, func(offset int) ([]core.ID, error) {
 			page := p.Pledges[offset:min(offset+cli.PageRows, len(p.Pledges))]
-			return cli.IDs(page, nil, func(x query.Pledge) core.ID { return x.ID })
+			return cli.IDs(page, nil, func(x recorded.Pledge) core.ID { return x.ID })
 		})
 		if err != nil {
 			return err
@@ -151,7 +151,7 @@ func showPledge(e *cli.Env, s *sqlite.Store, id core.ID) error {
 	if err != nil {
 		return err
 	}
-	out, show := pledgesOut(p, slices.DeleteFunc(p.Pledges, func(x query.Pledge) bool { return x.ID != id }))
+	out, show := pledgesOut(p, slices.DeleteFunc(p.Pledges, func(x recorded.Pledge) bool { return x.ID != id }))
 	if len(out) == 0 {
 		return core.Errorf(core.NotFound, "Settle cannot find this pledge in the action plan. "+
 			"Run settlectl status to check for problems on this computer.")

@@ -2,11 +2,10 @@ package staycmd
 
 import (
 	"settle.example/settle/app/settlectl/cli"
-	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/rooms"
-	"settle.example/settle/marketplace/rooms/offering"
+	"settle.example/settle/marketplace/signup/offering"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -212,7 +211,7 @@ type (
 
 func (r *roomArg) move(e *cli.Env, to core.RoomState, why core.Reason) error {
 	return r.act(e, func(id core.ID) command.Command {
-		return bookings.MoveRoom{Room: id, To: to, Reason: why}
+		return rooms.SetListingState{Room: id, To: to, Reason: why}
 	})
 }
 

@@ -8,6 +8,7 @@ import (
 	"settle.example/settle/internal/written"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/region"
 	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/safety"
@@ -89,8 +90,8 @@ func (*listingAddCmd) Help() string { return listingPrivacy }
 // Run lists it.
 func (c *listingAddCmd) Run(e *cli.Env) error {
 	c.PassAnswer(e)
-	c.Email = command.BareEmail(c.Email)
-	if _, err := command.CheckEmail(c.Email); err != nil {
+	c.Email = members.BareEmail(c.Email)
+	if _, err := members.CheckEmail(c.Email); err != nil {
 		return err
 	}
 	facts, err := c.facts(e)

@@ -8,9 +8,9 @@ import (
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/privacy/giveaway"
 	"settle.example/settle/marketplace/rooms"
-	"settle.example/settle/marketplace/rooms/giveaway"
-	"settle.example/settle/marketplace/rooms/offering"
+	"settle.example/settle/marketplace/signup/offering"
 	"settle.example/settle/marketplace/sqlite"
 )
 

@@ -8,8 +8,8 @@ import (
 	"settle.example/settle/marketplace/imports"
 	"settle.example/settle/marketplace/region"
 	"settle.example/settle/marketplace/rooms"
-	"settle.example/settle/marketplace/rooms/offering"
 	"settle.example/settle/marketplace/safety"
+	"settle.example/settle/marketplace/signup/offering"
 	"settle.example/settle/marketplace/sqlite"
 )
 

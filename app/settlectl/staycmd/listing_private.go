@@ -4,8 +4,8 @@ import (
 	"settle.example/settle/app/settlectl/cli"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/privacy/giveaway"
 	"settle.example/settle/marketplace/rooms"
-	"settle.example/settle/marketplace/rooms/giveaway"
 	"settle.example/settle/marketplace/sqlite"
 )
 

@@ -4,8 +4,8 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms"
 )
 
 // lateOffice is on the 11th day of a stay that has not been booked.
@@ -34,7 +34,7 @@ func TestAStayThatHasBegunNeedsNoCall(t *testing.T) {
 
 func TestAStayInARoomThatIsNotOfferedIsAskedAbout(t *testing.T) {
 	o := lateOffice(t)
-	o.Do(o.helen, bookings.MoveRoom{Room: o.room, To: core.RoomPaused})
+	o.Do(o.helen, rooms.SetListingState{Room: o.room, To: core.RoomPaused})
 	o.open()
 	o.bookThisStay()
 	expect.Contains(t, o.desk.Asked[0].Body, "Ancy Cherian really lives there now")

@@ -19,6 +19,7 @@ import (
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/pack"
 	"settle.example/settle/marketplace/payment"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/safety"
 )
 
@@ -219,7 +220,7 @@ func TestAMoveSavesNoEarlierNightAndItsHostStillHearsTheConfirmation(t *testing.
 func TestNotYetNeverCancelsTheOldBooking(t *testing.T) {
 	o := bookedOffice(t)
 	notYet := bookings.ConfirmBooking{Booking: o.holdNextRoom(), KeepOthers: true}
-	o.Do(o.helen, bookings.MoveRoom{Room: o.room, To: core.RoomSuspended, Reason: core.ReasonHomeRepairs})
+	o.Do(o.helen, rooms.SetListingState{Room: o.room, To: core.RoomSuspended, Reason: core.ReasonHomeRepairs})
 	questions, err := probable.Questions(t.Context(), o.helen, notYet)
 	expect.NoError(t, err)
 	expect.Equal(t, questions[0].Words(), "Did Ancy Cherian move in with Margaret Okafor?")

@@ -13,6 +13,7 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/pack"
 	"settle.example/settle/marketplace/signup"
 )
@@ -77,7 +78,7 @@ func (f *appealForm) submit(extension string) bool {
 	for _, field := range f.fields {
 		field.SetError("")
 	}
-	mailbox, err := command.CheckEmail(f.mailbox.Text())
+	mailbox, err := members.CheckEmail(f.mailbox.Text())
 	if err != nil {
 		f.fields["mailbox"].SetError(core.Sentence(err))
 		return false

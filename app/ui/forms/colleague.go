@@ -15,6 +15,7 @@ import (
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/guests"
+	"settle.example/settle/marketplace/members"
 )
 
 // Colleague is the dialog that adds a colleague who already lives in the UK, or changes their details.
@@ -50,7 +51,7 @@ func (f Colleague) Open(desk ui.Desk) {
 			for value, input := range texts {
 				*value = strings.TrimSpace(input.Text())
 			}
-			address, err := command.CheckEmail(record.Personal.Email)
+			address, err := members.CheckEmail(record.Personal.Email)
 			if err != nil {
 				email.SetError(core.Sentence(err))
 				return nil

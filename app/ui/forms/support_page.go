@@ -11,6 +11,7 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/pack"
 )
 
@@ -42,7 +43,7 @@ func showSupportPage(desk ui.Desk, stored *pack.SupportPage) {
 	submit := func() bool {
 		page := *stored
 		var err error
-		if page.Mailbox, err = command.CheckEmail(input.Text()); err == nil {
+		if page.Mailbox, err = members.CheckEmail(input.Text()); err == nil {
 			err = page.Check()
 		}
 		switch {

@@ -66,14 +66,14 @@ func (c *ContactFields) Change() (change amend.SetContact) {
 // Of returns a new member with these details.
 func (c *ContactFields) Of(name, org string) imports.ImportPerson {
 	return imports.ImportPerson{
-		Name: strings.TrimSpace(name), Org: org, Phone: strings.TrimSpace(c.phone.Text()), Email: command.BareEmail(c.email.Text()),
+		Name: strings.TrimSpace(name), Org: org, Phone: strings.TrimSpace(c.phone.Text()), Email: members.BareEmail(c.email.Text()),
 	}
 }
 
 // Check shows an error at an email address that is not valid.
 func (c *ContactFields) Check() {
 	c.Email.SetError("")
-	if _, err := command.CheckEmail(c.email.Text()); err != nil {
+	if _, err := members.CheckEmail(c.email.Text()); err != nil {
 		c.Email.SetError(core.Sentence(err))
 	}
 }

@@ -13,7 +13,7 @@ import (
 	"settle.example/settle/assets"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/members"
-	"settle.example/settle/marketplace/rooms/offering"
+	"settle.example/settle/marketplace/signup/offering"
 )
 
 const mostResidents = 20

@@ -3,11 +3,9 @@ package standing
 import (
 	"fyne.io/fyne/v2"
 
-	"settle.example/settle/app/desktop/launch"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/internal/email"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/notice"
@@ -68,9 +66,9 @@ func EmailNotice(desk ui.Desk, n *notice.Notice, sent func(command.Receipt)) {
 	d := n.Draft(now)
 	link, _ := n.Mailto(now)
 	send := xwidget.Flow(look.Space8,
-		xwidget.NewButton(xwidget.Secondary, "Open in your email program", func() { openEmail(desk, link, d.Body) }),
-		xwidget.NewButton(xwidget.Quiet, "Copy subject", func() { copyText(desk, d.Subject, "The subject has been copied.") }),
-		xwidget.NewButton(xwidget.Quiet, "Copy text", func() { copyText(desk, d.Body, "The text has been copied.") }))
+		xwidget.NewButton(xwidget.Secondary, "Open in your email program", func() { ui.OpenEmail(desk, link, d.Body) }),
+		xwidget.NewButton(xwidget.Quiet, "Copy subject", func() { ui.CopyText(desk, d.Subject, "The subject has been copied.") }),
+		xwidget.NewButton(xwidget.Quiet, "Copy text", func() { ui.CopyText(desk, d.Body, "The text has been copied.") }))
 	desk.Dialog("Email "+d.Who, xwidget.VBox(look.Space16, xwidget.NewText(xwidget.Body, d.Caution()), send, xwidget.NewInsetText(d.Body)),
 		ui.Verb{Text: "Not now", Kind: xwidget.Secondary},
 		ui.Verb{Text: "Mark as sent", Kind: xwidget.Primary, Do: func() bool {
@@ -83,32 +81,7 @@ func EmailNotice(desk ui.Desk, n *notice.Notice, sent func(command.Receipt)) {
 func WriteEmail(desk ui.Desk, title, link, text string) {
 	caution := xwidget.NewText(xwidget.Body, "Other people may be able to read this email. "+
 		"If it has details about the guest and you use NHSmail, add [secure] to the subject.")
-	showEmail(desk, title, caution, link, text)
-}
-
-func showEmail(desk ui.Desk, title string, above fyne.CanvasObject, link, text string) {
-	desk.Dialog(title, xwidget.VBox(look.Space16, above, xwidget.NewInsetText(text)),
-		ui.Verb{Text: "Copy text", Kind: xwidget.Secondary, Do: func() bool {
-			copyText(desk, text, "The text has been copied.")
-			return true
-		}},
-		ui.Verb{Text: "Open in your email program", Kind: xwidget.Primary, Do: func() bool { return openEmail(desk, link, text) }})
-}
-
-func copyText(desk ui.Desk, text, toast string) {
-	fyne.CurrentApp().Clipboard().SetContent(text)
-	desk.Toast(toast, nil)
-}
-
-func openEmail(desk ui.Desk, link, text string) (opened bool) {
-	if launch.Link(link) != nil {
-		desk.Fail(core.Errorf(core.Unavailable, "Your email program could not be opened. Copy the text instead."))
-		return false
-	}
-	if email.NeedsPasting(link) {
-		copyText(desk, text, "The text is too long for a link, so it has been copied. Paste it into the email.")
-	}
-	return true
+	ui.ShowEmail(desk, title, caution, link, text)
 }
 
 // RecordAccepted records a host's or volunteer's yes. It first asks for a driver's number, because the pack needs it.

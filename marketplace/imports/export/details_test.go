@@ -9,7 +9,6 @@ import (
 
 	"settle.example/settle/assets"
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/internal/written"
 	"settle.example/settle/marketplace/amend"
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/command"
@@ -107,7 +106,7 @@ func TestEveryDetailSurvivesMerging(t *testing.T) {
 	for _, d := range everyDetail(t) {
 		t.Run(d.name, func(t *testing.T) {
 			for _, pair := range [][2]arrivals.ArrivalSeen{{d.with, d.without}, {d.without, d.with}} { // the later record usually wins
-				merge := amend.SamePerson{Arrival: s.record(pair[0]), Other: s.record(pair[1]), Choices: &written.MergeChoices{}}
+				merge := amend.SamePerson{Arrival: s.record(pair[0]), Other: s.record(pair[1]), Choices: &amend.MergeChoices{}}
 				s.do(merge)
 				if slices.Contains(required, d.name) || slices.Contains([]string{"MetByPhone", "BuddyPhone", "MentorPhone"}, d.name) { // which is chosen together with the name
 					expect.Len(t, merge.Choices.Found, 1, "the user must hear that the records differ")

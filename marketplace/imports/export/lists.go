@@ -10,7 +10,6 @@ import (
 
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/arrivals"
-	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/directory"
@@ -30,16 +29,16 @@ func (x *export) readRooms(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	rooms, taken := &sheet{name: "rooms.csv"}, &sheet{name: "unavailable.csv"}
+	listed, taken := &sheet{name: "rooms.csv"}, &sheet{name: "unavailable.csv"}
 	head := []string{"ref", "title", "host_org", "outcode", "lat", "lon", "rental_area", "rent_week", "supply", "beds", "bathroom", "max_guests", "min_nights", "max_nights", "description", "house_rules"}
 	for name := range intake.FeatureColumns {
 		head = append(head, name)
 	}
-	rooms.add(append(head, "pets_in_home", "rent_includes", "address", "email", "phone", "smoking_in_home", "women_only")...)
+	listed.add(append(head, "pets_in_home", "rent_includes", "address", "email", "phone", "smoking_in_home", "women_only")...)
 	if x.All {
-		rooms.extend("host_name")
+		listed.extend("host_name")
 	}
-	rooms.extend("women_guests", "who_lives_there", "when_free", "journey")
+	listed.extend("women_guests", "who_lives_there", "when_free", "journey")
 	taken.add("ref", "from", "to")
 	selfListed := 0
 	for _, r := range rows {
@@ -56,7 +55,7 @@ func (x *export) readRooms(ctx context.Context) error {
 			continue
 		}
 		if d.Mine && d.State == core.RoomLive {
-			x.Closing = append(x.Closing, bookings.MoveRoom{Room: r.Room, To: core.RoomPaused})
+			x.Closing = append(x.Closing, rooms.SetListingState{Room: r.Room, To: core.RoomPaused})
 		}
 		if d.Clearance.Stopped || d.State == core.RoomSuspended { // the other system would offer it
 			x.Notes = append(x.Notes, "“"+d.Title+"” has not been exported because it is not available. Ask a coordinator.")
@@ -78,15 +77,15 @@ func (x *export) readRooms(ctx context.Context) error {
 			row = append(row, report.YesNo(f.Features.Has(feature)))
 		}
 		row = append(row, cmp.Or(d.Household.Pets, report.StringIf(f.Features.Has(core.NoPets), "no")))
-		rooms.add(append(row, strings.Join(f.Included.Names(), "; "), d.Address,
+		listed.add(append(row, strings.Join(f.Included.Names(), "; "), d.Address,
 			cmp.Or(d.Email, d.OwnerDetails.Email, host.Contact.Email), cmp.Or(d.Phone, d.OwnerDetails.Phone),
 			report.StringIf(f.Features.Has(core.NoSmoking), "no"), report.YesNo(f.Features.Has(core.WomenOnly)))...)
 		if x.All {
-			rooms.extend(host.Name)
+			listed.extend(host.Name)
 		}
-		rooms.extend(report.YesNo(f.Features.Has(core.WomenGuests)), d.Household.Residents, d.Household.Availability, journeys(d.Commutes))
+		listed.extend(report.YesNo(f.Features.Has(core.WomenGuests)), d.Household.Residents, d.Household.Availability, journeys(d.Commutes))
 		if f.Supply == core.SupplyHome {
-			rooms.people = append(rooms.people, cmp.Or(f.Host, d.OwnerDetails.Person, f.Home, r.Room).String())
+			listed.people = append(listed.people, cmp.Or(f.Host, d.OwnerDetails.Person, f.Home, r.Room).String())
 		}
 		for _, b := range d.Busy {
 			if b.To > x.Today && !x.booked[b.Booking] {
@@ -98,7 +97,7 @@ func (x *export) readRooms(ctx context.Context) error {
 		x.Notes = append(x.Notes, "The export includes "+plural.Of(selfListed, "room")+" that only the host can change. "+
 			"Ask each host for their address, and to pause their listing in this system.")
 	}
-	x.sheets = append(x.sheets, rooms, taken)
+	x.sheets = append(x.sheets, listed, taken)
 	return nil
 }
 

@@ -186,7 +186,7 @@ func TestAnEditedExportUpdatesItsOwnRoomsAndRevivesNone(t *testing.T) {
 		return s.rooms()[slices.IndexFunc(s.rooms(), func(r rooms.RoomRow) bool { return r.Week == week })]
 	}
 	cheapest := byRent(70_00).Room
-	s.do(bookings.MoveRoom{Room: byRent(92_50).Room, To: core.RoomRetired})
+	s.do(rooms.SetListingState{Room: byRent(92_50).Room, To: core.RoomRetired})
 	edited := strings.Replace(string(must(os.ReadFile(filepath.Join(folder, "rooms.csv")))), ",70.00,", ",75.00,", 1)
 	p := s.load(intake.Rooms, "rooms.csv", edited)
 	expect.Equal(t, []int{p.New, p.Updated, p.Unchanged, len(p.LeftOut)}, []int{0, 1, 1, 1})

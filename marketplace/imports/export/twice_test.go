@@ -14,8 +14,8 @@ import (
 
 	"settle.example/settle/assets"
 	"settle.example/settle/internal/test/expect"
-	"settle.example/settle/internal/written"
 	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/amend/merge"
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/caution"
@@ -26,7 +26,6 @@ import (
 	"settle.example/settle/marketplace/imports/export"
 	"settle.example/settle/marketplace/imports/intake"
 	"settle.example/settle/marketplace/members"
-	"settle.example/settle/marketplace/members/merge"
 	"settle.example/settle/marketplace/pack"
 	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/rooms"
@@ -506,9 +505,9 @@ func (h *playthrough) enterAgain(g *guest) core.ID {
 
 func (h *playthrough) merge(g *guest, duplicate core.ID) {
 	h.note("%s is entered twice, and merged", g.family)
-	var said written.MergeChoices
+	var said amend.MergeChoices
 	h.do(amend.SamePerson{Arrival: h.recordsOf(g)[0], Other: duplicate, Choices: &said})
-	g.losesTerms = g.losesTerms || slices.ContainsFunc(said.Found, func(d written.MergeDifference) bool {
+	g.losesTerms = g.losesTerms || slices.ContainsFunc(said.Found, func(d amend.MergeDifference) bool {
 		return d.Label == "Payment terms" || h.hasLimit && strings.Contains(d.Label, "limit on what the trust pays")
 	})
 }

@@ -6,7 +6,6 @@ import (
 	"unicode"
 
 	"settle.example/settle/internal/written"
-	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/imports/spreadsheet"
 	"settle.example/settle/marketplace/members"
 )
@@ -19,7 +18,7 @@ func (r *reader) email() string {
 	if said == "anonymous" { // which Microsoft Forms writes if nobody is signed in
 		return ""
 	}
-	email := strings.TrimPrefix(command.BareEmail(r.orLinkedEmail(said)), "mailto:")
+	email := strings.TrimPrefix(members.BareEmail(r.orLinkedEmail(said)), "mailto:")
 	if !strings.ContainsAny(email, " :;,(") && !strings.HasSuffix(email, ".") { // which spares most rows the pattern
 		return email
 	}
@@ -29,7 +28,7 @@ func (r *reader) email() string {
 // usableEmail leaves out what Settle could not write to. It does not choose between 2 addresses, because one may be an
 // agency's, and a pack gives a host's address.
 func (r *reader) usableEmail(email string) string {
-	if _, err := command.CheckEmail(email); err == nil {
+	if _, err := members.CheckEmail(email); err == nil {
 		return email
 	}
 	if !saysNothing(email) && !isPlaceholder(email) {

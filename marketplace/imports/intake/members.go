@@ -124,7 +124,7 @@ func (l *peopleList) person(r *reader) imports.ImportPerson {
 	if c.Name == "" {
 		r.fail("name", "The name is missing. Enter the person’s name.")
 	}
-	if _, err := command.CheckEmail(c.Email); err != nil {
+	if _, err := members.CheckEmail(c.Email); err != nil {
 		r.fail("email", "“%s” is not an email address. Enter one address, like name@example.org.", spreadsheet.Short(c.Email))
 	}
 	if r.leftOut = l.members.whyErased(c.Name, c.Org, c.Email); r.leftOut != "" {

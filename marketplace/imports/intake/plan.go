@@ -16,7 +16,7 @@ import (
 	"settle.example/settle/marketplace/imports/reimport"
 	"settle.example/settle/marketplace/imports/spreadsheet"
 	"settle.example/settle/marketplace/members"
-	"settle.example/settle/marketplace/rooms/giveaway"
+	"settle.example/settle/marketplace/privacy/giveaway"
 )
 
 // Plan is the result of an import's dry run. Accepted is New plus Updated.

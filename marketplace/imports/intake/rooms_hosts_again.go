@@ -12,8 +12,8 @@ import (
 	"settle.example/settle/marketplace/imports"
 	"settle.example/settle/marketplace/imports/spreadsheet"
 	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/privacy/giveaway"
 	"settle.example/settle/marketplace/rooms"
-	"settle.example/settle/marketplace/rooms/giveaway"
 )
 
 // A row that corrects a host's name or contact details must find their room, or one bed could be booked twice.

@@ -14,8 +14,8 @@ import (
 	"settle.example/settle/marketplace/imports/reimport"
 	"settle.example/settle/marketplace/imports/spreadsheet"
 	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/privacy/giveaway"
 	"settle.example/settle/marketplace/rooms"
-	"settle.example/settle/marketplace/rooms/giveaway"
 )
 
 // hostList links the rows of a list of rooms to their hosts, and to the rooms that those already have.
@@ -124,7 +124,7 @@ func (l *hostList) link(r *reader, c *imports.ImportRoom, source string, offered
 	}
 	_, expected := l.expected[identity(name, c.Facts.HostOrg, email)]
 	erased := l.members.whyErased(name, c.Facts.HostOrg, email)
-	_, badEmail := command.CheckEmail(email)
+	_, badEmail := members.CheckEmail(email)
 	switch {
 	case c.Facts.Supply != core.SupplyHome:
 		c.Email, c.Phone = r.usableEmail(email), r.phone()

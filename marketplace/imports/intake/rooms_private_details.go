@@ -11,8 +11,8 @@ import (
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/imports"
+	"settle.example/settle/marketplace/privacy/giveaway"
 	"settle.example/settle/marketplace/rooms"
-	"settle.example/settle/marketplace/rooms/giveaway"
 )
 
 // AskPrivate is the field of Answers.All that says whether to "remove" or "keep" an address, contact details or a door

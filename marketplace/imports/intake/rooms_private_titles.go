@@ -14,8 +14,8 @@ import (
 	"settle.example/settle/marketplace/imports"
 	"settle.example/settle/marketplace/imports/reimport"
 	"settle.example/settle/marketplace/imports/spreadsheet"
+	"settle.example/settle/marketplace/privacy/giveaway"
 	"settle.example/settle/marketplace/rooms"
-	"settle.example/settle/marketplace/rooms/giveaway"
 )
 
 // A list may name a room by a title that Settle does not show. Those rows are matched together, before the others, so that

@@ -6,14 +6,13 @@ import (
 	"reflect"
 	"time"
 
+	"settle.example/settle/marketplace/amend/leaver"
+	"settle.example/settle/marketplace/amend/merge"
 	"settle.example/settle/marketplace/arrivals"
-	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/imports"
 	"settle.example/settle/marketplace/members"
-	"settle.example/settle/marketplace/members/leaver"
-	"settle.example/settle/marketplace/members/merge"
 	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/volunteers"
@@ -141,8 +140,8 @@ func importRoom(edit func(*imports.ImportRoom)) step {
 }
 
 func moveRoom(who person, to core.RoomState) step {
-	return eachRoom(who, func(s scene) bookings.MoveRoom {
-		return bookings.MoveRoom{Room: s.listing, To: to, Reason: core.ReasonOther}
+	return eachRoom(who, func(s scene) rooms.SetListingState {
+		return rooms.SetListingState{Room: s.listing, To: to, Reason: core.ReasonOther}
 	})
 }
 

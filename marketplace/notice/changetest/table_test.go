@@ -6,16 +6,16 @@ package changetest_test
 
 import (
 	"settle.example/settle/marketplace/amend"
+	"settle.example/settle/marketplace/amend/merge"
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/imports"
 	"settle.example/settle/marketplace/members"
-	"settle.example/settle/marketplace/members/merge"
 	"settle.example/settle/marketplace/rooms"
-	"settle.example/settle/marketplace/rooms/offering"
 	"settle.example/settle/marketplace/safety"
+	"settle.example/settle/marketplace/signup/offering"
 	"settle.example/settle/marketplace/volunteers"
 	"settle.example/settle/marketplace/volunteers/match"
 )

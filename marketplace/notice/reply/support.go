@@ -10,6 +10,7 @@ import (
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/notice"
 	"settle.example/settle/marketplace/volunteers/match"
 	"settle.example/settle/marketplace/volunteers/waiting"
@@ -69,7 +70,7 @@ func (p *planner) fromSupportPage(m Message, s subject, link notice.GuestLink) (
 	who := &it.Support.Details.Personal
 	who.Given, who.Family = written.Person(name)
 	who.Phone = it.answerTo(notice.SupportPhonePrompt)
-	who.Email, _ = command.CheckEmail(m.Address) // a copied row may have none
+	who.Email, _ = members.CheckEmail(m.Address) // a copied row may have none
 	it.Summary = cmp.Or(known.name, strings.TrimSpace(who.Given+" "+who.Family), "Someone") + " has " + link.Topic.Label() + "."
 	it.lines = strings.Join(slices.DeleteFunc(strings.Split(it.lines, "\n"), link.IsPrompt), "\n")
 	if !isKnown {

@@ -8,6 +8,7 @@ import (
 	"settle.example/settle/marketplace/caution"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/marketplace/today"
 )
@@ -15,7 +16,7 @@ import (
 // EarnedThisYear returns a host's rent in the current tax year.
 func EarnedThisYear(t *testing.T, s *sqlite.Store, today core.Date) core.Pence {
 	for _, y := range Must(s.HostYears(t.Context(), core.ID{})) {
-		if y.From == command.TaxYearOf(today).From {
+		if y.From == rooms.TaxYearOf(today).From {
 			return y.Earned + y.OtherEarned
 		}
 	}

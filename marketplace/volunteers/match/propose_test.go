@@ -229,6 +229,7 @@ type world struct {
 
 func newWorld(t testing.TB) *world {
 	w := &world{World: markettest.NewWorld(t), t: t, helpers: map[string]*markettest.Device{}}
+	w.AssumeNo(markettest.Ties)
 	w.lead = w.Join("Tom Price", "RA2", core.RoleLead)
 	return w
 }

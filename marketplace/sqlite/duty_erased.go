@@ -110,7 +110,7 @@ type journeyDuties struct {
 // Duties implements dutySource. It asks the table of erasures, since a part that expired by a wrong clock is gone too.
 func (d journeyDuties) Duties(v command.View) ([]core.Draft, error) {
 	var erased []core.Ref
-	err := d.t.each(d.ctx, "SELECT e.id FROM entry e CROSS JOIN erased x ON x.entry = e.id WHERE e.aggregate = "+numberOf, []any{d.arrival.ID}, func(scan scanner) error {
+	err := d.t.each(d.ctx, "SELECT e.id FROM entry e CROSS JOIN erased x ON x.entry = e.id WHERE e.aggregate = record(?)", []any{d.arrival.ID}, func(scan scanner) error {
 		var row int64
 		if err := scan(&row); err != nil {
 			return err

@@ -23,10 +23,10 @@ type volunteerDuties struct {
 // Duties implements dutySource. It also wakes the calls that wait for this volunteer, who may be full or away now.
 func (d volunteerDuties) Duties(v command.View) ([]core.Draft, error) {
 	due := false
-	err := d.t.each(d.ctx, `SELECT p.arrival, p.state, iif(p.state = {pairing: asked}, p.consent_at > 0, EXISTS (SELECT 1 FROM volunteer WHERE person = ?1))
+	err := d.t.each(d.ctx, `SELECT p.arrival, p.state, iif(p.state = {pairing: asked}, p.consent_at > 0, EXISTS (SELECT 1 FROM volunteer WHERE person = :person))
 		FROM offer o CROSS JOIN pairing p ON p.offer = o.offer
-		WHERE o.volunteer = ?1 AND (p.state = {pairing: accepted} OR p.state = {pairing: asked} AND p.deadline >= ?2)`,
-		[]any{d.person, core.InstantOf(d.t.now)}, func(scan scanner) error {
+		WHERE o.volunteer = :person AND (p.state = {pairing: accepted} OR p.state = {pairing: asked} AND p.deadline >= :now)`,
+		params{"person": d.person, "now": core.InstantOf(d.t.now)}.Args(), func(scan scanner) error {
 			var arrival core.ID
 			var state core.PairingState
 			var matters bool

@@ -351,8 +351,8 @@ func (c *laterComputer) lacksUnaddressed(ctx context.Context, a *asking, row int
 	about, _ := core.ParseID(fields[core.FieldLetterAbout])
 	var written, claimed core.Clock
 	_, err := one(ctx, a, `SELECT clock, (SELECT coalesce(max(clock), 0) FROM entry
-			WHERE aggregate = (SELECT room FROM booking WHERE id = ?2) AND instr(body, ?3)) FROM entry WHERE id = ?1`,
-		[]any{row, about, []byte(core.RoomClaimed{}.Kind())}, &written, &claimed)
+			WHERE aggregate = (SELECT room FROM booking WHERE id = :about) AND instr(body, :roomClaimed)) FROM entry WHERE id = :row`,
+		params{"row": row, "about": about, "roomClaimed": []byte(core.RoomClaimed{}.Kind())}.Args(), &written, &claimed)
 	lacks := c.lacksRing || written < c.joined
 	if readersIn(fields) != nil {
 		lacks = slices.ContainsFunc(a.sys.Removals(), func(r core.Removal) bool {

@@ -28,7 +28,7 @@ func (t *tx) watchLinks(ctx context.Context, room core.ID) {
 // Duties implements dutySource.
 func (d *linkDuties) Duties(v command.View) (due []core.Draft, _ error) {
 	rooms, err := (&asking{querier: d.t}).ids(d.ctx, `SELECT DISTINCT r.id FROM link l CROSS JOIN aggregate g ON g.subject IN (l.record, l.other)
-		CROSS JOIN room r ON r.room = g.id WHERE l.record IN `+myPeople+` AND r.keeper = ?2 ORDER BY 1`, list(d.changed), v.Actor().Device)
+		CROSS JOIN room r ON r.room = g.id WHERE l.record IN ids(:changed) AND r.keeper = :device ORDER BY 1`, params{"changed": list(d.changed), "device": v.Actor().Device})
 	for _, id := range rooms {
 		r, err := v.Room(id)
 		if err != nil {

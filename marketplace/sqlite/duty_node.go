@@ -35,7 +35,7 @@ func (t *tx) wakeNodeDuties(ctx context.Context) error {
 	a := &asking{querier: t}
 	kept, err := a.ids(ctx, `SELECT id FROM (SELECT id, keeper, host_org AS org FROM room WHERE state <> {room: retired}
 			UNION ALL SELECT id, keeper, org FROM offer WHERE state <> {offer: closed})
-		WHERE keeper = ? AND org IN (SELECT value FROM json_each(?)) OR keeper IN (SELECT unhex(value) FROM json_each(?))`,
+		WHERE keeper = ? AND org IN list(?) OR keeper IN ids(?)`,
 		self.ID, list(elsewhere), list(t.sys.EarlierKeys(self.ID)))
 	for i := 0; i < len(kept) && err == nil; i++ {
 		if t.dutySources[dutyKey{recordTurn, kept[i]}] == nil {
@@ -53,7 +53,7 @@ func (t *tx) wakeOwnRecords(ctx context.Context, me core.Actor) error {
 		return nil
 	}
 	kept, err := (&asking{querier: t}).ids(ctx, `SELECT id FROM room WHERE host = :me AND +keeper = :device
-		UNION ALL SELECT id FROM offer WHERE volunteer = :me AND +keeper = :device`, me.Person, me.Device)
+		UNION ALL SELECT id FROM offer WHERE volunteer = :me AND +keeper = :device`, params{"me": me.Person, "device": me.Device})
 	for i := 0; i < len(kept) && err == nil; i++ {
 		if t.dutySources[dutyKey{recordTurn, kept[i]}] == nil {
 			err = t.scheduleDuties(ctx, kept[i])
@@ -88,9 +88,9 @@ func (d *addressDuties) Duties(v command.View) (due []core.Draft, err error) {
 		orgs, _ = d.t.orgsWithNode()
 	}
 	me := v.Actor()
-	of := `c.person IN ` + myPeople // without the OR, SQLite reads only those people
+	of := `c.person IN ids(?1)` // without the OR, SQLite reads only those people
 	if len(orgs) > 0 {
-		of += ` OR p.org IN ` + myTrusts
+		of += ` OR p.org IN list(?2)`
 	}
 	people, err := (&asking{querier: d.t}).ids(d.ctx, `SELECT DISTINCT c.person FROM member_contact c CROSS JOIN person p ON p.id = c.person
 		WHERE (`+of+`) AND (p.id = ?3 OR ?4) ORDER BY 1`,

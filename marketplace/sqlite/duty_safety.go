@@ -16,8 +16,8 @@ func (w *logWriter) leaveCallsToOthers(ctx context.Context) error {
 		return err
 	}
 	return errors.Join(w.t.set(ctx, settingHeldBack, "yes"),
-		w.t.exec(ctx, "UPDATE call SET wake = NULL WHERE arrival IN (SELECT id FROM aggregate WHERE subject IN "+myPeople+")", list(m.guests)),
-		w.t.exec(ctx, "UPDATE help_due SET wake = NULL WHERE arrival IN "+myPeople, list(m.guests)))
+		w.t.exec(ctx, "UPDATE call SET wake = NULL WHERE arrival IN (SELECT id FROM aggregate WHERE subject IN ids(?1))", list(m.guests)),
+		w.t.exec(ctx, "UPDATE help_due SET wake = NULL WHERE arrival IN ids(?1)", list(m.guests)))
 }
 
 // keptAwayDuties comes before all other duties, so that they know which guests a stop protects.

@@ -65,26 +65,32 @@ func (d *shareDuties) Duties(v command.View) (due []core.Draft, _ error) {
 	if none {
 		return d.releases(a, v, touched)
 	}
-	bookings := "SELECT booking FROM booking_person WHERE arrival IN " + myPeople
-	pairings := "p.arrival IN " + myPeople
+	bookings := "SELECT booking FROM booking_person WHERE arrival IN ids(:guests)"
+	pairings := "p.arrival IN ids(:guests)"
 	if d.everyone {
-		bookings, pairings = "SELECT booking FROM booking WHERE state IN ({booking: requested, accepted, confirmed, arrived})", "?1 IS NOT NULL"
+		bookings, pairings = "SELECT booking FROM booking WHERE state IN ({booking: requested, accepted, confirmed, arrived})", "TRUE"
 	}
 	rows, err := collect(d.ctx, a, `SELECT b.id, b.host, p.arrival, iif(p.arrival = b.arrival, `+namedLead+`, NULL),
 			iif(p.arrival = b.arrival, b.lead, NULL), b.guest_org, b.ends,
 			iif(b.state IN ({booking: confirmed, arrived}) AND v.closed = 0, v.last_entry, 0)
 		FROM booking b CROSS JOIN booking_person p ON p.booking = b.booking
 			CROSS JOIN aggregate g ON g.subject = p.arrival CROSS JOIN arrival v ON v.arrival = g.id
-		WHERE b.booking IN (`+bookings+`) AND b.host IS NOT NULL AND p.left_on IS NULL AND b.ends >= ?3
-			AND (b.state IN ({booking: confirmed, arrived}) OR b.state IN ({booking: requested, accepted}) AND b.deadline >= ?4)
-			AND (?5 OR b.guest_org IN `+myTrusts+`)
+		WHERE b.booking IN (`+bookings+`) AND b.host IS NOT NULL AND p.left_on IS NULL AND b.ends >= :today
+			AND (b.state IN ({booking: confirmed, arrived}) OR b.state IN ({booking: requested, accepted}) AND b.deadline >= :now)
+			AND (:isCoordinator OR b.guest_org IN list(:trusts))
 		UNION ALL SELECT p.id, o.volunteer, p.arrival, iif(v.org = p.guest_org, v.lead, NULL), p.lead, p.guest_org,
-			iif(p.at > 0, ?3, ?3 + `+longestMatch+`), 0
+			iif(p.at > 0, :today, :today + `+longestMatch+`), 0
 		FROM pairing p CROSS JOIN offer o ON o.offer = p.offer LEFT JOIN aggregate g ON g.subject = p.arrival LEFT JOIN arrival v ON v.arrival = g.id
-		WHERE `+pairings+` AND (p.at = 0 OR max(p.at, ifnull(v.at, 0)) > ?4 - ?6)
-			AND (p.state = {pairing: accepted} OR p.state = {pairing: asked} AND p.deadline >= ?4) AND (?5 OR p.guest_org IN `+myTrusts+`)
+		WHERE `+pairings+` AND (p.at = 0 OR max(p.at, ifnull(v.at, 0)) > :now - 86400)
+			AND (p.state = {pairing: accepted} OR p.state = {pairing: asked} AND p.deadline >= :now) AND (:isCoordinator OR p.guest_org IN list(:trusts))
 		ORDER BY 1, 3`,
-		[]any{list(touched), list(a.orgCodes(me.Org)), a.today, now, me.Roles.Has(core.RoleCoordinator), day},
+		params{
+			"guests":        list(touched),
+			"trusts":        list(a.orgCodes(me.Org)),
+			"today":         a.today,
+			"now":           now,
+			"isCoordinator": me.Roles.Has(core.RoleCoordinator),
+		}.Args(),
 		func(s *sharing) []any {
 			return []any{&s.about, &s.reader, &s.arrival, &s.named, &s.asked, &s.org, &s.ends, &s.details}
 		})
@@ -138,9 +144,9 @@ func (d *shareDuties) touchedArrivals(a *asking) ([]core.ID, error) {
 	all := slices.Collect(maps.Keys(d.t.plans))
 	for _, person := range d.joined {
 		guests, err := a.ids(d.ctx, `SELECT p.arrival FROM room r CROSS JOIN booking b ON b.room = r.room
-				CROSS JOIN booking_person p ON p.booking = b.booking WHERE r.host = ?1 AND b.ends >= ?2
+				CROSS JOIN booking_person p ON p.booking = b.booking WHERE r.host = :person AND b.ends >= :today
 			UNION ALL SELECT p.arrival FROM offer o CROSS JOIN pairing p ON p.offer = o.offer
-				WHERE o.volunteer = ?1 AND p.state IN ({pairing: asked, accepted})`, person, a.today)
+				WHERE o.volunteer = :person AND p.state IN ({pairing: asked, accepted})`, params{"person": person, "today": a.today})
 		if err != nil {
 			return nil, err
 		}

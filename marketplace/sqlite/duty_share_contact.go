@@ -60,7 +60,7 @@ func (a *asking) leadsCopy(ctx context.Context, p *coming.Plan) (map[core.Field]
 
 // pastoralContacts drafts the copies for those who give pastoral support.
 func (d *shareDuties) pastoralContacts(a *asking, v command.View, touched []core.ID) (due []core.Draft, _ error) {
-	which := "v.arrival IN (SELECT id FROM aggregate WHERE subject IN " + myPeople + ")"
+	which := "v.arrival IN (SELECT id FROM aggregate WHERE subject IN ids(?1))"
 	if d.everyone {
 		which = "?1 IS NOT NULL"
 	}

@@ -46,7 +46,7 @@ func (a *asking) presentGuests(ctx context.Context, booking core.ID, sent []stri
 func (a *asking) currentName(ctx context.Context, booking, guest core.ID, sent string) (string, error) {
 	var last int64
 	var joinedTo core.ID
-	if found, err := one(ctx, a, "SELECT last_entry, joined_to FROM arrival WHERE arrival = "+numberOf, []any{guest}, &last, &joinedTo); !found {
+	if found, err := one(ctx, a, "SELECT last_entry, joined_to FROM arrival WHERE arrival = record(?)", []any{guest}, &last, &joinedTo); !found {
 		return sent, err
 	}
 	if !joinedTo.IsZero() { // only the record that was kept is corrected
@@ -70,8 +70,13 @@ func (a *asking) currentName(ctx context.Context, booking, guest core.ID, sent s
 // gets the first, because a lead who had not heard of the stop may have written a later one.
 func (a *asking) copiedName(ctx context.Context, booking, guest core.ID, source core.Ref) (string, error) {
 	entries, err := collectColumn[int64](ctx, a, `SELECT c.entry FROM shared_contact c CROSS JOIN entry e ON e.id = c.entry
-		WHERE c.person = ?2 AND c.about = ?1 AND (c.source = ?3 OR NOT ?4) ORDER BY c.source = ?3 DESC, e.clock DESC`,
-		[]any{nameCopyID(booking), guest, core.SubjectOf(source), a.mask.hides(guest)})
+		WHERE c.person = :guest AND c.about = :copy AND (c.source = :source OR NOT :isHidden) ORDER BY c.source = :source DESC, e.clock DESC`,
+		params{
+			"copy":     nameCopyID(booking),
+			"guest":    guest,
+			"source":   core.SubjectOf(source),
+			"isHidden": a.mask.hides(guest),
+		}.Args())
 	for _, entry := range entries {
 		if fields, err := a.opened(ctx, entry); err != nil || len(fields) > 0 {
 			return nameIn(fields), err
@@ -87,18 +92,30 @@ type namedGuest struct {
 	place   int
 }
 
+func namedGuestColumns(g *namedGuest) []column {
+	return []column{
+		{"b.id", &g.about},
+		{"b.host", &g.reader},
+		{"b.host_org", &g.readerOrg},
+		{"p.arrival", &g.arrival},
+		{"v.lead", &g.named},
+		{"b.lead", &g.asked},
+		{"b.guest_org", &g.org},
+		{"b.ends", &g.ends},
+		{"v.last_entry", &g.details},
+		{"b.began_entry", &g.request},
+		{"p.place", &g.place},
+	}
+}
+
 // correctedNames drafts the copies for every host who was given some guests' names, however the booking ended,
 // unless the guest has left their home.
 func (d *shareDuties) correctedNames(a *asking, guests []core.ID) (due []core.Draft, _ error) {
-	rows, err := collect(d.ctx, a, `SELECT b.id, b.host, b.host_org, p.arrival, v.lead, b.lead, b.guest_org, b.ends, v.last_entry,
-			b.began_entry, p.place
-		FROM booking_person p CROSS JOIN booking b ON b.booking = p.booking
+	rows, err := collectRows(d.ctx, a, namedGuestColumns, `FROM booking_person p CROSS JOIN booking b ON b.booking = p.booking
 			CROSS JOIN aggregate g ON g.subject = p.arrival CROSS JOIN arrival v ON v.arrival = g.id
-		WHERE p.arrival IN `+myPeople+` AND (b.host IS NOT NULL OR b.host_org <> b.guest_org) AND b.ends > ?2
+		WHERE p.arrival IN ids(:guests) AND (b.host IS NOT NULL OR b.host_org <> b.guest_org) AND b.ends > :keptSince
 			AND (b.asked_at > 0 OR b.arrived_on > 0)
-		ORDER BY b.id, p.place`, []any{list(guests), a.today - core.BookingKept}, func(g *namedGuest) []any {
-		return []any{&g.about, &g.reader, &g.readerOrg, &g.arrival, &g.named, &g.asked, &g.org, &g.ends, &g.details, &g.request, &g.place}
-	})
+		ORDER BY b.id, p.place`, params{"guests": list(guests), "keptSince": a.today - core.BookingKept}.Args())
 	for _, g := range rows {
 		if !a.actsFor(g.org) || d.leavesToOthers(g.sharing, a.me.Person) || !g.reader.IsZero() && !a.sys.Reachable(g.reader) {
 			continue

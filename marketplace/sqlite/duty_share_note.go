@@ -27,7 +27,7 @@ func typedRequest(v command.View, b *core.Booking) (map[core.Field]string, error
 // it. A note about sharers stays with the lead, because a copy is erased with only one guest.
 func (d *shareDuties) releaseNotes(a *asking, v command.View, guests []core.ID) (due []core.Draft, _ error) {
 	requests, err := a.ids(d.ctx, `SELECT b.id FROM booking_person p CROSS JOIN booking b ON b.booking = p.booking
-		WHERE p.arrival IN `+myPeople+` AND b.state = {booking: requested} AND b.lead = ?2`, list(guests), a.me.Person)
+		WHERE p.arrival IN ids(:guests) AND b.state = {booking: requested} AND b.lead = :me`, params{"guests": list(guests), "me": a.me.Person})
 	for i := 0; i < len(requests) && err == nil; i++ {
 		var drafts []core.Draft
 		drafts, err = d.releaseNote(a, v, requests[i])

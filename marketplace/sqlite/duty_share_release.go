@@ -48,16 +48,16 @@ func (d *shareDuties) releases(a *asking, v command.View, guests []core.ID) (due
 	if err != nil {
 		return nil, err
 	}
-	whose := "p.arrival IN " + myPeople
+	whose := "p.arrival IN ids(:guests)"
 	if d.everyone || d.addresses {
-		whose = "?1 IS NOT NULL"
+		whose = "TRUE"
 	}
 	rows, err := collect(d.ctx, a, `SELECT b.id, ifnull(b.host, b.owner), b.ends, 1 FROM booking_person p JOIN booking b ON b.booking = p.booking
-			WHERE `+whose+` AND b.state = {booking: confirmed} AND b.ends > ?2
-		UNION SELECT p.id, o.volunteer, ?2 + max(0, p.at - ?3, v.at - ?3) / ?4, o.kind = {help: pickup}
+			WHERE `+whose+` AND b.state = {booking: confirmed} AND b.ends > :today
+		UNION SELECT p.id, o.volunteer, :today + max(0, p.at - :now, v.at - :now) / :day, o.kind = {help: pickup}
 			FROM pairing p CROSS JOIN offer o ON o.offer = p.offer CROSS JOIN aggregate g ON g.subject = p.arrival CROSS JOIN arrival v ON v.arrival = g.id
-			WHERE `+whose+` AND p.state = {pairing: accepted} AND max(p.at, p.answered_at, v.at) > ?3 - iif(p.at > 0, 1, ?5) * ?4`,
-		[]any{list(guests), a.today, a.now, day, notice.NewsDays},
+			WHERE `+whose+` AND p.state = {pairing: accepted} AND max(p.at, p.answered_at, v.at) > :now - iif(p.at > 0, 1, :newsDays) * :day`,
+		params{"guests": list(guests), "today": a.today, "now": a.now, "day": day, "newsDays": notice.NewsDays}.Args(),
 		func(s *sharing) []any { return []any{&s.about, &s.reader, &s.ends, &s.flight} })
 	for i := 0; i < len(rows) && err == nil; i++ {
 		var drafts []core.Draft

@@ -142,9 +142,6 @@ func (t *tx) queueAggregates() error {
 	return nil
 }
 
-// numberOf selects the row id of the aggregate with a given subject. Its projection uses the same id.
-const numberOf = "(SELECT id FROM aggregate WHERE subject = ?)"
-
 // load reads the aggregate's entries, unless they are loaded already.
 func (t *tx) load(ctx context.Context, a *aggregate) error {
 	if a.loaded {

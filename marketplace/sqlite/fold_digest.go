@@ -50,7 +50,7 @@ func (s *Store) systemState(ctx context.Context, q querier) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	aside, err := entriesWhere(ctx, q, `aggregate = `+numberOf+` AND +outcome <> {outcome: applied}`, sys.ID)
+	aside, err := entriesWhere(ctx, q, `aggregate = record(?) AND +outcome <> {outcome: applied}`, sys.ID)
 	outcomes := make([]verdict, len(aside))
 	for i := range aside {
 		outcomes[i] = verdict{aside[i].outcome, aside[i].why}

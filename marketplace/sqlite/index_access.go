@@ -113,7 +113,7 @@ func (x storeIndex) ErasedParts() ([]command.AccessRow, error) {
 // FirstArrival implements [command.Index].
 func (x storeIndex) FirstArrival(orgs []string) (first core.Clock, err error) {
 	_, err = one(x.ctx, x.a, `SELECT coalesce(min(clock), 0) FROM entry
-		WHERE aggregate = (SELECT min(arrival) FROM arrival WHERE org IN (SELECT value FROM json_each(?)))`, []any{list(orgs)}, &first)
+		WHERE aggregate = (SELECT min(arrival) FROM arrival WHERE org IN list(?))`, []any{list(orgs)}, &first)
 	return first, err
 }
 

@@ -18,7 +18,7 @@ func (x storeIndex) LandingElsewhere(at []core.Instant) (all []command.OtherLand
 		seconds[i] = int64(at[i])
 	}
 	err := x.a.each(x.ctx, `SELECT org, staff_group, airport, at, import_key FROM arrival
-		WHERE at IN (SELECT value FROM json_each(?)) AND NOT closed ORDER BY at, id`, []any{list(seconds)}, func(scan scanner) error {
+		WHERE at IN list(?) AND NOT closed ORDER BY at, id`, []any{list(seconds)}, func(scan scanner) error {
 		var l command.OtherLanding
 		var key []byte
 		err := scan(&l.Org, &l.Group, &l.Airport, &l.At, &key)
@@ -37,7 +37,7 @@ func (x storeIndex) GuestNames(b *core.Booking) ([]string, error) {
 // BookedUntil implements [command.Index].
 func (x storeIndex) BookedUntil(records []core.ID) (last core.Date, err error) {
 	_, err = one(x.ctx, x.a, `SELECT ifnull(max(b.ends), 0) FROM booking_person p CROSS JOIN booking b ON b.booking = p.booking
-		WHERE b.state IN ({booking: confirmed, arrived}) AND p.arrival IN `+myPeople, []any{list(records)}, &last)
+		WHERE b.state IN ({booking: confirmed, arrived}) AND p.arrival IN ids(?1)`, []any{list(records)}, &last)
 	return last, err
 }
 
@@ -62,22 +62,31 @@ func (x storeIndex) bookedLodgings(nights core.Range) (all []command.Lodging, _ 
 	if err != nil {
 		return nil, err
 	}
-	err = x.a.each(x.ctx, `SELECT b.id, b.starts, b.ends, b.arrived_on, p.arrival, b.guest_org, b.host_org,
-			iif(r.supply = ?3 AND ifnull(r.host, r.owner) IS NULL, ifnull(r.home, r.id), NULL),
-			r.supply = ?3, ifnull(r.host, r.owner), `+stayedFrom+`, ifnull(p.left_on, `+stayedTo+`)
-		FROM booking b CROSS JOIN room r ON r.room = b.room CROSS JOIN booking_person p ON p.booking = b.booking
-		WHERE (b.state = {booking: confirmed} OR `+stayBegan+`) AND max(`+stayedFrom+`, ?1) < min(`+stayedTo+`, ?2)
-			AND (p.left_on IS NULL OR p.left_on > ?1)`,
-		[]any{nights.From, nights.To, core.SupplyHome}, func(scan scanner) error {
-			var b bookings.BookingRow
-			var l command.Lodging
-			err := scan(&b.Booking, &b.Dates.From, &b.Dates.To, &b.ArrivedOn,
-				&l.Guest, &l.GuestOrg, &l.HostOrg, &l.UnclaimedHome, &l.InHome, &l.Host, &l.Nights.From, &l.Nights.To)
+	var b bookings.BookingRow
+	var l command.Lodging
+	columns := []column{
+		{"b.id", &b.Booking},
+		{"b.starts", &b.Dates.From},
+		{"b.ends", &b.Dates.To},
+		{"b.arrived_on", &b.ArrivedOn},
+		{"p.arrival", &l.Guest},
+		{"b.guest_org", &l.GuestOrg},
+		{"b.host_org", &l.HostOrg},
+		{"iif(r.supply = {supply: home} AND ifnull(r.host, r.owner) IS NULL, ifnull(r.home, r.id), NULL)", &l.UnclaimedHome},
+		{"r.supply = {supply: home}", &l.InHome},
+		{"ifnull(r.host, r.owner)", &l.Host},
+		{stayedFrom, &l.Nights.From},
+		{"ifnull(p.left_on, " + stayedTo + ")", &l.Nights.To},
+	}
+	err = eachRow(x.ctx, x.a, columns, `FROM booking b CROSS JOIN room r ON r.room = b.room CROSS JOIN booking_person p ON p.booking = b.booking
+		WHERE (b.state = {booking: confirmed} OR `+stayBegan+`) AND max(`+stayedFrom+`, :from) < min(`+stayedTo+`, :to)
+			AND (p.left_on IS NULL OR p.left_on > :from)`,
+		params{"from": nights.From, "to": nights.To}.Args(), func() error {
 			l.Nights.From = max(l.Nights.From, bookings.EmptyUntil(b.Dates, b.ArrivedOn, dues[b.Booking]))
 			if l.Nights.Clip(nights).Nights() > 0 {
 				all = append(all, l)
 			}
-			return err
+			return nil
 		})
 	return all, err
 }
@@ -106,7 +115,6 @@ func (x storeIndex) Lodgings(nights core.Range) ([]command.Lodging, error) {
 
 // BedsOf implements [command.GuestIndex]. Cautions ask it, and so do commands, to find the stay that a booking continues.
 func (x storeIndex) BedsOf(guest core.ID) (all []command.PlannedBed, _ error) {
-	query := "SELECT 0, " + plannedBedColumns + " FROM booking_person p " + plannedBedJoins + " WHERE p.arrival = ? ORDER BY b.id"
-	err := eachPlannedBed(x.ctx, x.a, query, []any{guest}, func(_ int, bed command.PlannedBed) { all = append(all, bed) })
+	err := eachPlannedBed(x.ctx, x.a, []core.ID{guest}, "ORDER BY b.id", func(_ int, bed command.PlannedBed) { all = append(all, bed) })
 	return all, err
 }

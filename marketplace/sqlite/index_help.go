@@ -12,7 +12,7 @@ func (x storeIndex) OffersBy(person core.ID) ([]core.ID, error) {
 	if err != nil {
 		return nil, err
 	}
-	return x.a.ids(x.ctx, "SELECT id FROM offer WHERE volunteer IN "+myPeople+" ORDER BY id", records)
+	return x.a.ids(x.ctx, "SELECT id FROM offer WHERE volunteer IN ids(?1) ORDER BY id", records)
 }
 
 func (x storeIndex) OffersOfKind(kind core.OfferKind) ([]core.ID, error) {
@@ -41,6 +41,6 @@ func (x storeIndex) Searching() ([]core.ID, error) {
 
 // Offers implements [command.Index].
 func (x storeIndex) Offers(volunteers []core.ID) ([]command.OfferedHelp, error) {
-	return collect(x.ctx, x.a, "SELECT volunteer, kind FROM offer WHERE volunteer IN "+myPeople+" AND state <> {offer: closed}",
+	return collect(x.ctx, x.a, "SELECT volunteer, kind FROM offer WHERE volunteer IN ids(?1) AND state <> {offer: closed}",
 		[]any{list(volunteers)}, func(o *command.OfferedHelp) []any { return []any{&o.Volunteer, &o.Kind} })
 }

@@ -11,23 +11,27 @@ import (
 )
 
 func (x storeIndex) Left(person core.ID, since core.Instant) ([]*core.Entry, error) {
-	return x.entries("id IN (SELECT entry FROM statement WHERE kind = ?1) AND (?2 OR instr(body, ?3)) AND (clock >> 16) / 1000 >= ?4",
-		core.MemberLeft{}.Kind(), person.IsZero(), person[:], since)
+	statements := "SELECT entry FROM naming WHERE kind = :kind AND record = :person"
+	if person.IsZero() {
+		statements = "SELECT entry FROM statement WHERE kind = :kind"
+	}
+	return x.entries("id IN ("+statements+") AND instant(clock) >= :since",
+		params{"kind": core.MemberLeft{}.Kind(), "person": person, "since": since})
 }
 
 func (x storeIndex) ArrivalsOf(person core.ID) ([]command.OpenArrival, error) {
-	return collect(x.ctx, x.a, `SELECT id, lead, pastoral, org FROM arrival WHERE at >= ?2 AND closed = 0 AND ?1 IN (lead, pastoral)
-		ORDER BY at DESC, id`, []any{person, x.a.now - guests.JourneyLasts*day},
+	return collect(x.ctx, x.a, `SELECT id, lead, pastoral, org FROM arrival WHERE at >= :landedSince AND closed = 0 AND :person IN (lead, pastoral)
+		ORDER BY at DESC, id`, params{"person": person, "landedSince": x.a.now - guests.JourneyLasts*day}.Args(),
 		func(a *command.OpenArrival) []any { return []any{&a.ID, &a.Lead, &a.Pastoral, &a.Org} })
 }
 
 func (x storeIndex) AgreementsOf(person core.ID) ([]command.OpenAgreement, error) {
 	return collect(x.ctx, x.a, `SELECT arrival, lead, ifnull(host, owner), guest_org, asked_at FROM booking
-			WHERE state IN ({booking: requested, accepted, confirmed, arrived}) AND ?1 IN (lead, ifnull(host, owner))
-			AND ends >= ?2 AND (deadline = 0 OR deadline >= ?3)
+			WHERE state IN ({booking: requested, accepted, confirmed, arrived}) AND :person IN (lead, ifnull(host, owner))
+			AND ends >= :today AND (deadline = 0 OR deadline >= :now)
 		UNION ALL SELECT p.arrival, p.lead, o.volunteer, p.guest_org, p.asked_at FROM pairing p CROSS JOIN offer o ON o.offer = p.offer
-			WHERE (p.state = {pairing: accepted} AND (p.at = 0 OR p.at >= ?4) OR p.state = {pairing: asked} AND p.deadline >= ?3)
-			AND ?1 IN (p.lead, o.volunteer)`, []any{person, x.a.today, x.a.now, x.a.now - day},
+			WHERE (p.state = {pairing: accepted} AND (p.at = 0 OR p.at >= :yesterday) OR p.state = {pairing: asked} AND p.deadline >= :now)
+			AND :person IN (p.lead, o.volunteer)`, params{"person": person, "today": x.a.today, "now": x.a.now, "yesterday": x.a.now - day}.Args(),
 		func(g *command.OpenAgreement) []any {
 			return []any{&g.Arrival, &g.Lead, &g.Person, &g.GuestOrg, &g.Asked}
 		})
@@ -82,8 +86,8 @@ func (x storeIndex) NoticesTo(person core.ID) ([]*core.Entry, error) {
 	if m := x.a.mask; m != nil {
 		hidden = slices.Concat(m.agreements, m.frozen)
 	}
-	return x.entries("aggregate IN (SELECT statement FROM notice WHERE person IN "+myPeople+
-		" AND ifnull(about, '') NOT IN (SELECT unhex(value) FROM json_each(?2)))", records, list(hidden))
+	return x.entries("aggregate IN (SELECT statement FROM notice WHERE person IN ids(:records)"+
+		" AND ifnull(about, '') NOT IN ids(:hidden))", params{"records": records, "hidden": list(hidden)})
 }
 
 // Merges are cached with the stops, which depend on them.

@@ -154,23 +154,23 @@ func (x storeIndex) bookingsOfVacatedTwins(r *core.Room) (all []*core.Booking, _
 	return all, err
 }
 
-// roomsInFilter selects the row ids of rooms. Its arguments come from filterArgs.
-const roomsInFilter = `SELECT o.room FROM json_each(?1) j CROSS JOIN room o ON o.host = unhex(j.value)
-	UNION ALL SELECT o.room FROM json_each(?1) j CROSS JOIN room o ON o.owner = unhex(j.value) WHERE o.host IS NULL
-	UNION ALL SELECT o.room FROM json_each(?2) j CROSS JOIN room o ON o.home = unhex(j.value)
-	UNION ALL SELECT g.id FROM json_each(?3) j CROSS JOIN aggregate g ON g.subject = unhex(j.value)
-	UNION ALL SELECT o.room FROM json_each(?4) j CROSS JOIN room o ON o.outcode = j.value`
+// roomsInFilter selects the row ids of rooms. Its parameters come from filterParams.
+const roomsInFilter = `SELECT o.room FROM json_each(:hosts) j CROSS JOIN room o ON o.host = unhex(j.value)
+	UNION ALL SELECT o.room FROM json_each(:hosts) j CROSS JOIN room o ON o.owner = unhex(j.value) WHERE o.host IS NULL
+	UNION ALL SELECT o.room FROM json_each(:homes) j CROSS JOIN room o ON o.home = unhex(j.value)
+	UNION ALL SELECT g.id FROM json_each(:rooms) j CROSS JOIN aggregate g ON g.subject = unhex(j.value)
+	UNION ALL SELECT o.room FROM json_each(:outcodes) j CROSS JOIN room o ON o.outcode = j.value`
 
-func filterArgs(f *command.RoomSet) []any {
-	return []any{list(f.Hosts), list(f.Homes), list(f.IDs), list(f.Outcodes)}
+func filterParams(f *command.RoomSet) params {
+	return params{"hosts": list(f.Hosts), "homes": list(f.Homes), "rooms": list(f.IDs), "outcodes": list(f.Outcodes), "onlyBooked": f.Booked}
 }
 
 // Rooms implements [command.Index].
 func (x storeIndex) Rooms(f command.RoomSet) ([]command.RoomPlace, error) {
 	return collect(x.ctx, x.a, `SELECT r.id, r.home, ifnull(r.host, r.owner), r.outcode, r.supply, r.state FROM room r
-		WHERE r.room IN (`+roomsInFilter+`) AND (NOT ?5 OR EXISTS (SELECT 1 FROM booking b WHERE b.room = r.room))
-		ORDER BY (SELECT min(e.clock) FROM entry e WHERE e.aggregate = r.room AND ?1 <> '[]'), r.id`,
-		append(filterArgs(&f), f.Booked), func(r *command.RoomPlace) []any {
+		WHERE r.room IN (`+roomsInFilter+`) AND (NOT :onlyBooked OR EXISTS (SELECT 1 FROM booking b WHERE b.room = r.room))
+		ORDER BY (SELECT min(e.clock) FROM entry e WHERE e.aggregate = r.room AND :hosts <> '[]'), r.id`,
+		filterParams(&f).Args(), func(r *command.RoomPlace) []any {
 			return []any{&r.ID, &r.Home, &r.Host, &r.Outcode, &r.Supply, &r.State}
 		})
 }

@@ -62,7 +62,7 @@ func (storeIndex) Safeguards() command.Safeguards { return safety.Guards{} }
 
 // ListedSince implements [command.Index].
 func (x storeIndex) ListedSince(list command.SafetyList, since core.Instant) ([]*core.Entry, error) {
-	entries, err := entriesWhere(x.ctx, x.a.querier, "id IN (SELECT entry FROM safety WHERE list = ?) AND (clock >> 16) / 1000 >= ?", int(list), since)
+	entries, err := entriesWhere(x.ctx, x.a.querier, "id IN (SELECT entry FROM safety WHERE list = ?) AND instant(clock) >= ?", int(list), since)
 	return foldable(entries), err
 }
 

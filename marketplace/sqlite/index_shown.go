@@ -11,8 +11,8 @@ import (
 )
 
 // roomsOfHost selects one room, and the rooms of a list of records, which it takes twice.
-const roomsOfHost = `(SELECT room FROM room WHERE room = ` + numberOf + ` OR host IN (SELECT unhex(value) FROM json_each(?))
-	OR host IS NULL AND owner IN (SELECT unhex(value) FROM json_each(?)))`
+const roomsOfHost = `(SELECT room FROM room WHERE room = record(?) OR host IN ids(?)
+	OR host IS NULL AND owner IN ids(?))`
 
 func (x storeIndex) ShownBookings(of core.ID) ([]bookings.BookingDetail, error) {
 	records, err := x.a.withDuplicates(x.ctx, of)
@@ -87,7 +87,7 @@ func (x storeIndex) ShownEntries(record core.ID) ([]*core.Entry, error) {
 			return nil, visibility.Arrivals.Refusal()
 		}
 	}
-	entries, err := entriesWhere(x.ctx, x.a.querier, "aggregate = "+numberOf+" AND outcome = {outcome: applied}", record)
+	entries, err := entriesWhere(x.ctx, x.a.querier, "aggregate = record(?) AND outcome = {outcome: applied}", record)
 	return foldable(x.a.mask.earlier(entries)), err
 }
 

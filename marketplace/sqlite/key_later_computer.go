@@ -97,8 +97,7 @@ func (s *Store) laterKeys(ctx context.Context, q querier) (laterKeys, error) {
 }
 
 func keysPassedTo(ctx context.Context, q querier, device core.DeviceID) ([]storedEntry, error) {
-	all, err := entriesWhere(ctx, q, "id IN (SELECT entry FROM statement WHERE kind = ?) AND instr(body, ?)",
-		core.KeysPassed{}.Kind(), device)
+	all, err := entriesWhere(ctx, q, "id IN ("+statementsNaming+")", core.KeysPassed{}.Kind(), shortKey(device))
 	return slices.DeleteFunc(all, func(e storedEntry) bool {
 		f, ok := factIn[*core.KeysPassed](e)
 		return !ok || f.Device != device
@@ -213,7 +212,7 @@ func (s *Store) recall(ctx context.Context, q querier, row int64, fields map[cor
 	case *core.HomeAdded, *core.HomeChanged:
 		rooms, wanted = "SELECT room FROM room WHERE home = ?", []core.Field{core.FieldAddress}
 	case *core.RoomListed, *core.RoomChanged:
-		rooms, wanted = "SELECT "+numberOf, []core.Field{core.FieldPhone, core.FieldDoorNotes}
+		rooms, wanted = "SELECT record(?)", []core.Field{core.FieldPhone, core.FieldDoorNotes}
 	default:
 		return fields, nil
 	}
@@ -282,7 +281,7 @@ func (a *asking) awaitsAddress(ctx context.Context, home core.ID, address string
 		return false, nil
 	}
 	var last int64
-	if _, err := one(ctx, a, "SELECT last_entry FROM home WHERE home = "+numberOf, []any{home}, &last); err != nil {
+	if _, err := one(ctx, a, "SELECT last_entry FROM home WHERE home = record(?)", []any{home}, &last); err != nil {
 		return false, err
 	}
 	return a.awaitsRow(ctx, last)
@@ -321,11 +320,11 @@ func (a *asking) countAwaited(ctx context.Context) (n int, _ error) {
 		return 0, err
 	}
 	rows, err := collectColumn[int64](ctx, a, `SELECT b.began_entry FROM room r CROSS JOIN booking b ON b.room = r.room
-			WHERE r.host = ?1 AND b.ends >= ?2 AND b.state IN ({booking: requested, accepted, confirmed, arrived})
-			AND (b.deadline = 0 OR b.deadline >= ?3)
+			WHERE r.host = :me AND b.ends >= :today AND b.state IN ({booking: requested, accepted, confirmed, arrived})
+			AND (b.deadline = 0 OR b.deadline >= :now)
 		UNION ALL SELECT p.asked_entry FROM offer o CROSS JOIN pairing p ON p.offer = o.offer
-			WHERE o.volunteer = ?1 AND (p.state = {pairing: accepted} OR p.state = {pairing: asked} AND p.deadline >= ?3)`,
-		[]any{a.me.Person, a.today, a.now})
+			WHERE o.volunteer = :me AND (p.state = {pairing: accepted} OR p.state = {pairing: asked} AND p.deadline >= :now)`,
+		params{"me": a.me.Person, "today": a.today, "now": a.now}.Args())
 	for _, row := range rows {
 		waiting, err := a.awaitsRow(ctx, row)
 		if err != nil {

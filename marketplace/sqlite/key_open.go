@@ -144,13 +144,13 @@ func (s *Store) openable(ctx context.Context, q querier, row int64) (oplog.Priva
 	if !slices.ContainsFunc(p.Sealed, left) {
 		return p, here, nil
 	}
-	party, err := one(ctx, q, `SELECT 1 FROM entry e WHERE e.id = ?1 AND (EXISTS (SELECT 1 FROM room WHERE room = e.aggregate AND host = ?2)
-		OR EXISTS (SELECT 1 FROM offer WHERE offer = e.aggregate AND volunteer = ?2)
-		OR EXISTS (SELECT 1 FROM home WHERE home = e.aggregate AND host = ?2)
-		OR EXISTS (SELECT 1 FROM member_contact WHERE person = ?2 AND entry = e.id)
-		OR EXISTS (SELECT 1 FROM shared_contact c WHERE c.statement = e.aggregate AND ?2 IN (SELECT host FROM booking WHERE id = c.about
+	party, err := one(ctx, q, `SELECT 1 FROM entry e WHERE e.id = :row AND (EXISTS (SELECT 1 FROM room WHERE room = e.aggregate AND host = :person)
+		OR EXISTS (SELECT 1 FROM offer WHERE offer = e.aggregate AND volunteer = :person)
+		OR EXISTS (SELECT 1 FROM home WHERE home = e.aggregate AND host = :person)
+		OR EXISTS (SELECT 1 FROM member_contact WHERE person = :person AND entry = e.id)
+		OR EXISTS (SELECT 1 FROM shared_contact c WHERE c.statement = e.aggregate AND :person IN (SELECT host FROM booking WHERE id = c.about
 			UNION ALL SELECT o.volunteer FROM pairing p CROSS JOIN offer o ON o.offer = p.offer WHERE p.id = c.about))
-		OR EXISTS (SELECT 1 FROM arrival WHERE arrival = e.aggregate AND pastoral = ?2))`, []any{row, actor.Person}, nil)
+		OR EXISTS (SELECT 1 FROM arrival WHERE arrival = e.aggregate AND pastoral = :person))`, params{"row": row, "person": actor.Person}.Args(), nil)
 	if !party {
 		p.Sealed = slices.DeleteFunc(slices.Clone(p.Sealed), left)
 	}

@@ -102,8 +102,8 @@ func (t *tx) keepProof(ctx context.Context, device int64, cut oplog.Cut, a, b *o
 			return err
 		}
 	}
-	if err := t.exec(ctx, `INSERT INTO fork (device, at, hash, a, b) VALUES (?1, ?2, ?3, ?4, ?5) ON CONFLICT (device) DO UPDATE
-		SET at = ?2, hash = ?3, a = ?4, b = ?5`, device, cut.At, cut.Hash, bytes[0], bytes[1]); err != nil {
+	if err := t.exec(ctx, `INSERT INTO fork (device, at, hash, a, b) VALUES (:device, :at, :hash, :a, :b) ON CONFLICT (device) DO UPDATE
+		SET at = :at, hash = :hash, a = :a, b = :b`, params{"device": device, "at": cut.At, "hash": cut.Hash, "a": bytes[0], "b": bytes[1]}); err != nil {
 		return err
 	}
 	return t.exec(ctx, `UPDATE device SET revision = ? WHERE id = ?`, t.nextRevision(), device)

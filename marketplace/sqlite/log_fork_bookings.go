@@ -14,18 +14,27 @@ import (
 // because ids and dates cannot be read back from JSON.
 const settingUndone = "fork.bookings"
 
-// undoneColumns count a yes that waits for the keeper as accepted, because its host is expecting the guest.
-const undoneColumns = `b.id, r.id, b.arrival, coalesce(b.host, zeroblob(16)), b.lead, b.guest_org, b.host_org, b.starts, b.ends,
-	iif(b.state = {booking: requested} AND b.consent_at > 0, {booking: accepted}, b.state), b.asked_at`
-
-func undoneFields(b *bookings.Snapshot) []any {
-	return []any{&b.ID, &b.Room, &b.Arrival, &b.Host, &b.Lead, &b.GuestOrg, &b.HostOrg, &b.Dates.From, &b.Dates.To, &b.State, &b.AskedAt}
+// undoneColumns counts a yes that waits for the keeper as accepted, because its host is expecting the guest.
+func undoneColumns(b *bookings.Snapshot) []column {
+	return []column{
+		{"b.id", &b.ID},
+		{"r.id", &b.Room},
+		{"b.arrival", &b.Arrival},
+		{"coalesce(b.host, zeroblob(16))", &b.Host},
+		{"b.lead", &b.Lead},
+		{"b.guest_org", &b.GuestOrg},
+		{"b.host_org", &b.HostOrg},
+		{"b.starts", &b.Dates.From},
+		{"b.ends", &b.Dates.To},
+		{"iif(b.state = {booking: requested} AND b.consent_at > 0, {booking: accepted}, b.state)", &b.State},
+		{"b.asked_at", &b.AskedAt},
+	}
 }
 
 // currentBookings returns the bookings whose dates are not long past.
 func (t *tx) currentBookings(ctx context.Context) ([]bookings.Snapshot, error) {
-	return collect(ctx, t, `SELECT `+undoneColumns+` FROM booking b CROSS JOIN room r ON r.room = b.room WHERE b.ends >= ? ORDER BY b.booking DESC`,
-		[]any{t.longPast()}, undoneFields)
+	return collectRows(ctx, t, undoneColumns, "FROM booking b CROSS JOIN room r ON r.room = b.room WHERE b.ends >= ? ORDER BY b.booking DESC",
+		[]any{t.longPast()})
 }
 
 func (t *tx) longPast() core.Date {

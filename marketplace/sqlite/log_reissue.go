@@ -259,10 +259,19 @@ func (t *tx) keepTaken(ctx context.Context, device int64, cut oplog.Cut) error {
 	}
 	first := oplog.Hash(sha256.Sum256(body))
 	return t.exec(ctx, `INSERT OR REPLACE INTO taken (device, seq, body, private, subject, first, at, until)
-		SELECT ?1, entry.id - ?2, entry.body, part.bytes, aggregate.subject, ?5, ?6, min(?7, coalesce(part.delete_after, ?7))
+		SELECT :device, entry.id - :logStart, entry.body, part.bytes, aggregate.subject, :first, :now, min(:until, coalesce(part.delete_after, :until))
 		FROM entry JOIN aggregate ON aggregate.id = entry.aggregate LEFT JOIN part ON part.entry = entry.id
-		WHERE entry.id BETWEEN ?3 AND ?4 AND entry.outcome <> ?8 AND entry.id - ?2 NOT IN (SELECT seq FROM tail WHERE device = ?1)`,
-		device, rowID(device, 0), rowID(device, cut.At+1), rowID(device, maxSeq), first, t.now.Unix(), int64(oplog.DayOf(t.now))+takenFor, core.Void)
+		WHERE entry.id BETWEEN :from AND :to AND entry.outcome <> :void AND entry.id - :logStart NOT IN (SELECT seq FROM tail WHERE device = :device)`,
+		params{
+			"device":   device,
+			"logStart": rowID(device, 0),
+			"from":     rowID(device, cut.At+1),
+			"to":       rowID(device, maxSeq),
+			"first":    first,
+			"now":      t.now.Unix(),
+			"until":    int64(oplog.DayOf(t.now)) + takenFor,
+			"void":     core.Void,
+		})
 }
 
 // dropTaken deletes matching rows from the table taken and schedules a truncation of the WAL.

@@ -295,8 +295,8 @@ func (n *answering) addOwnParts(device core.DeviceID) error {
 	if err != nil {
 		return err
 	}
-	return n.each(n.ctx, `SELECT entry, state = {part: owed} FROM part WHERE entry BETWEEN ?1 AND ?2 AND state IN ({part: owed, erased})`,
-		[]any{rowID(log, 1), rowID(log, maxSeq)}, func(scan scanner) error {
+	return n.each(n.ctx, `SELECT entry, state = {part: owed} FROM part WHERE entry BETWEEN :first AND :last AND state IN ({part: owed, erased})`,
+		params{"first": rowID(log, 1), "last": rowID(log, maxSeq)}.Args(), func(scan scanner) error {
 			var row int64
 			var isOwed bool
 			err := scan(&row, &isOwed)
@@ -450,7 +450,7 @@ func (n *answering) mayCome(ref core.Ref) (bool, error) {
 	var cut, successorJoined uint64
 	var isHere, isForked bool
 	_, err := one(n.ctx, n, `SELECT d.seq >= ?2, f.at IS NOT NULL, f.at,
-			(SELECT (e.clock >> 16) / 1000 FROM device s CROSS JOIN entry e ON e.id = s.id << 40 | 1 WHERE s.key = ?3)
+			(SELECT instant(e.clock) FROM device s CROSS JOIN entry e ON e.id = s.id << 40 | 1 WHERE s.key = ?3)
 		FROM device d LEFT JOIN fork f ON f.device = d.id WHERE d.key = ?1`,
 		[]any{ref.Device, ref.Seq, n.owners.successors[ref.Device]}, &isHere, &isForked, &cut, &successorJoined)
 	if standing, _ := n.sys.StandingOf(ref); err != nil || isHere || isForked && ref.Seq > cut || standing == core.StandingRevoked {

@@ -188,7 +188,7 @@ func (c *chooser) readNext() {
 		CROSS JOIN entry e ON e.aggregate = s.statement`, []any{list(c.unsigned)})
 	rows = slices.DeleteFunc(slices.Concat(rows, signatures, c.nextRows), func(row int64) bool { return c.read[row] })
 	c.next, c.nextRows, c.unsigned, c.err = nil, nil, nil, cmp.Or(c.err, err, failed)
-	c.readEntries("id IN (SELECT value FROM json_each(?))", list(rows))
+	c.readEntries("id IN list(?)", list(rows))
 }
 
 func (c *chooser) choose(e *bodiedEntry) {

@@ -113,7 +113,7 @@ func (k *taking) unneeded(ownLogs []int64, othersLogs []oplog.Held) (rows []int6
 	if err != nil || slices.ContainsFunc(loose, func(row int64) bool { return !k.mentioned[row] }) {
 		return nil, false, err
 	}
-	rows, err = collectColumn[int64](k.ctx, k.t, "SELECT id FROM entry WHERE id >> 40 NOT IN (SELECT value FROM json_each(?)) ORDER BY id", []any{list(ownLogs)})
+	rows, err = collectColumn[int64](k.ctx, k.t, "SELECT id FROM entry WHERE id >> 40 NOT IN list(?) ORDER BY id", []any{list(ownLogs)})
 	return slices.DeleteFunc(rows, func(row int64) bool { return k.kept[row] }), true, err
 }
 
@@ -177,7 +177,7 @@ func (t *tx) deleteEntries(ctx context.Context, rows []int64) error {
 	if err := errors.Join(t.unpack(ctx, 0, math.MaxInt64), t.flush()); err != nil {
 		return err
 	}
-	const listed = " IN (SELECT value FROM json_each(?))"
+	const listed = " IN list(?)"
 	deleted := list(rows)
 	t.pending, t.truncate = newPending(), true
 	return errors.Join(t.exec(ctx, "DELETE FROM text WHERE entry"+listed, deleted), t.exec(ctx, "DELETE FROM part WHERE entry"+listed, deleted),
@@ -186,7 +186,7 @@ func (t *tx) deleteEntries(ctx context.Context, rows []int64) error {
 
 // loosen turns what is left of other people's logs into loose entries, and deletes all else that came with those logs.
 func (t *tx) loosen(ctx context.Context, ownLogs []int64) error {
-	const others = " NOT IN (SELECT value FROM json_each(?1))"
+	const others = " NOT IN list(:ownLogs)"
 	clear(t.logs)
 	clear(t.received)
 	for _, table := range []string{"head", "fork", "taken", "came"} {
@@ -196,8 +196,8 @@ func (t *tx) loosen(ctx context.Context, ownLogs []int64) error {
 	}
 	err := errors.Join(t.exec(ctx, "DELETE FROM partial_list"), t.exec(ctx, "DELETE FROM node_photo"),
 		t.exec(ctx, "DELETE FROM setting WHERE key IN (?, ?)", settingAhead, settingTries),
-		t.exec(ctx, "UPDATE device SET seq = 0, hash = zeroblob(32), clock = 0, anchor = 0, since = 0, revision = ?2 WHERE id"+others,
-			list(ownLogs), t.nextRevision()))
+		t.exec(ctx, "UPDATE device SET seq = 0, hash = zeroblob(32), clock = 0, anchor = 0, since = 0, revision = :nextRevision WHERE id"+others,
+			params{"ownLogs": list(ownLogs), "nextRevision": t.nextRevision()}))
 	if err != nil {
 		return err
 	}
@@ -276,8 +276,8 @@ func (t *tx) forgetStrangers(ctx context.Context) error {
 	known := list(slices.Collect(maps.Keys(t.sys.Devices)))
 	return errors.Join(
 		t.exec(ctx, "DELETE FROM blob WHERE id NOT IN (SELECT blob FROM photo UNION SELECT blob FROM own_photo)"),
-		t.exec(ctx, "DELETE FROM address WHERE device <> zeroblob(32) AND device NOT IN (SELECT unhex(value) FROM json_each(?))", known),
-		t.exec(ctx, "DELETE FROM setting WHERE key BETWEEN ?1 AND ?1 || 'g' AND key NOT IN (SELECT ?1 || value FROM json_each(?2))", settingReceipt, known))
+		t.exec(ctx, "DELETE FROM address WHERE device <> zeroblob(32) AND device NOT IN ids(?)", known),
+		t.exec(ctx, "DELETE FROM setting WHERE key BETWEEN :settingReceipt AND :settingReceipt || 'g' AND key NOT IN (SELECT :settingReceipt || value FROM json_each(:known))", params{"settingReceipt": settingReceipt, "known": known}))
 }
 
 // shrink gives back the space of dropped records. Their pages are already wiped, so a failure only costs space.

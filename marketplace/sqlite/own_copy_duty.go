@@ -186,8 +186,8 @@ const (
 			CROSS JOIN arrival w ON w.joined_to = ifnull(v.joined_to, v.id)
 		UNION SELECT v.joined_to FROM json_each(?1) j CROSS JOIN aggregate g ON g.subject = unhex(j.value) CROSS JOIN arrival v ON v.arrival = g.id))`
 
-	ofReaders = `b.booking IN (SELECT b.booking FROM room r CROSS JOIN booking b ON b.room = r.room WHERE r.host IN ` + myPeople + ` OR r.owner IN ` + myPeople + `
-		UNION SELECT p.booking FROM arrival v CROSS JOIN booking_person p ON p.arrival = v.id WHERE v.pastoral IN ` + myPeople + `)`
+	ofReaders = `b.booking IN (SELECT b.booking FROM room r CROSS JOIN booking b ON b.room = r.room WHERE r.host IN ids(?1) OR r.owner IN ids(?1)
+		UNION SELECT p.booking FROM arrival v CROSS JOIN booking_person p ON p.arrival = v.id WHERE v.pastoral IN ids(?1))`
 )
 
 // changedStays is staysWithReaders for the bookings that the changes may affect.

@@ -39,17 +39,17 @@ func (s *Store) FillList(ctx context.Context, held *excerpt.List) error {
 		if err = errors.Join(err, failed); err != nil || !m.partial {
 			return err
 		}
-		const isOwed = "p.state = {part: owed} AND (p.delete_after IS NULL OR p.delete_after >= ?1)"
+		const isOwed = "p.state = {part: owed} AND (p.delete_after IS NULL OR p.delete_after >= :today)"
 		today := oplog.DayOf(s.now())
 		held.Owed, err = collect(ctx, q, `SELECT d.key, p.entry - (d.id << 40) FROM part p CROSS JOIN device d ON d.id = p.entry >> 40
-			WHERE `+isOwed+` AND p.entry <= (d.id << 40 | d.seq) ORDER BY p.entry DESC LIMIT ?2`, []any{today, excerpt.MaxFew},
+			WHERE `+isOwed+` AND p.entry <= (d.id << 40 | d.seq) ORDER BY p.entry DESC LIMIT :maxFew`, params{"today": today, "maxFew": excerpt.MaxFew}.Args(),
 			func(at *oplog.Place) []any { return []any{&at.Device, &at.Seq} })
 		if err != nil {
 			return err
 		}
 		// A part that is not in the table is in a pack, or there is none. Either way an erasure should be sent.
-		return q.each(ctx, `SELECT d.key, e.id, e.body, CASE WHEN `+isOwed+` THEN ?2 WHEN p.entry IS NULL OR p.bytes IS NOT NULL THEN ?3 END`+
-			looseEntries+` LEFT JOIN part p ON p.entry = e.id ORDER BY d.id, e.id`, []any{today, oplog.Owed, oplog.Present}, func(scan scanner) error {
+		return q.each(ctx, `SELECT d.key, e.id, e.body, CASE WHEN `+isOwed+` THEN :owed WHEN p.entry IS NULL OR p.bytes IS NOT NULL THEN :present END`+
+			looseEntries+` LEFT JOIN part p ON p.entry = e.id ORDER BY d.id, e.id`, params{"today": today, "owed": oplog.Owed, "present": oplog.Present}.Args(), func(scan scanner) error {
 			var at oplog.Place
 			var row int64
 			var body []byte
@@ -69,8 +69,8 @@ func (s *Store) NoteList(ctx context.Context, held *excerpt.List, signed []byte,
 		if _, isMember := t.sys.ActorOf(core.DeviceID(held.From)); !isMember || t.meta.partial {
 			return nil
 		}
-		return t.exec(ctx, `INSERT INTO partial_list (device, made, list) VALUES (?1, ?2, ?3)
-			ON CONFLICT DO UPDATE SET made = ?2, list = ?3 WHERE made <= ?2 OR made > ?4`, held.From, held.Made, signed, now.UnixNano())
+		return t.exec(ctx, `INSERT INTO partial_list (device, made, list) VALUES (:from, :made, :signed)
+			ON CONFLICT DO UPDATE SET made = :made, list = :signed WHERE made <= :made OR made > :unixNano`, params{"from": held.From, "made": held.Made, "signed": signed, "unixNano": now.UnixNano()})
 	})
 }
 

@@ -45,22 +45,22 @@ func (c *copier) plansDue() (due []core.Draft, _ error) {
 
 // openAgreements also returns a stay that has begun, if nothing has been copied about it yet.
 func (c *copier) openAgreements() ([]openAgreement, error) {
-	whose := "p.arrival IN " + myPeople
+	whose := "p.arrival IN ids(:guests)"
 	if c.changed.plans || c.changed.all || len(c.changed.readers) > 0 {
-		whose = "?1 IS NOT NULL"
+		whose = "TRUE"
 	} else if len(c.changed.guests) == 0 {
 		return nil, nil
 	}
 	return collect(c.ctx, c, `SELECT b.guest_org, b.id, p.arrival, ifnull(b.host, b.owner), 1
 		FROM booking b JOIN booking_person p ON p.booking = b.booking
 		WHERE `+whose+` AND b.state IN ({booking: requested, accepted, confirmed, arrived}) AND p.left_on IS NULL
-			AND b.ends > ?2 AND (b.deadline = 0 OR b.deadline >= ?3)
-			AND (b.arrived_on = 0 OR NOT EXISTS (SELECT 1 FROM copied WHERE about = b.id AND kind = ?4))
+			AND b.ends > :today AND (b.deadline = 0 OR b.deadline >= :now)
+			AND (b.arrived_on = 0 OR NOT EXISTS (SELECT 1 FROM copied WHERE about = b.id AND kind = :planCopied))
 		UNION ALL SELECT p.guest_org, p.id, p.arrival, o.volunteer, 0
 		FROM pairing p CROSS JOIN offer o ON o.offer = p.offer LEFT JOIN aggregate g ON g.subject = p.arrival LEFT JOIN arrival v ON v.arrival = g.id
-		WHERE `+whose+` AND (p.state = {pairing: asked} AND p.deadline >= ?3
-			OR p.state = {pairing: accepted} AND p.at > 0 AND max(p.at, ifnull(v.at, 0)) > ?3 - ?5)
-		ORDER BY 2, 3`, []any{list(c.changed.guests), c.today, c.now, core.PlanCopied{}.Kind(), day},
+		WHERE `+whose+` AND (p.state = {pairing: asked} AND p.deadline >= :now
+			OR p.state = {pairing: accepted} AND p.at > 0 AND max(p.at, ifnull(v.at, 0)) > :now - 86400)
+		ORDER BY 2, 3`, params{"guests": list(c.changed.guests), "today": c.today, "now": c.now, "planCopied": core.PlanCopied{}.Kind()}.Args(),
 		func(g *openAgreement) []any { return []any{&g.Org, &g.About, &g.Guest, &g.Reader, &g.isStay} })
 }
 

@@ -85,8 +85,8 @@ type ownScope struct {
 
 // Rooms and offers of the members in ?1.
 const (
-	herRooms  = "SELECT room FROM room WHERE host IN " + myPeople + " UNION SELECT room FROM room WHERE owner IN " + myPeople + " AND +host IS NULL"
-	herOffers = "SELECT offer FROM offer WHERE volunteer IN " + myPeople
+	herRooms  = "SELECT room FROM room WHERE host IN ids(?1) UNION SELECT room FROM room WHERE owner IN ids(?1) AND +host IS NULL"
+	herOffers = "SELECT offer FROM offer WHERE volunteer IN ids(?1)"
 )
 
 func (a *asking) scopeOf(ctx context.Context, person core.ID, device core.DeviceID) (*ownScope, error) {
@@ -110,7 +110,7 @@ func (s *ownScope) findOwn(ctx context.Context, a *asking) error {
 		return err
 	}
 	records, err := a.ids(ctx, `SELECT unhex(value) FROM json_each(?1)
-		UNION SELECT id FROM home WHERE host IN `+myPeople+` UNION SELECT id FROM home WHERE owner IN `+myPeople+` AND +host IS NULL
+		UNION SELECT id FROM home WHERE host IN ids(?1) UNION SELECT id FROM home WHERE owner IN ids(?1) AND +host IS NULL
 		UNION SELECT id FROM room WHERE room IN (`+herRooms+`) UNION SELECT home FROM room WHERE room IN (`+herRooms+`) AND +home IS NOT NULL
 		UNION SELECT id FROM booking WHERE room IN (`+herRooms+`)
 		UNION SELECT id FROM offer WHERE offer IN (`+herOffers+`) UNION SELECT id FROM pairing WHERE offer IN (`+herOffers+`)`, people)
@@ -135,7 +135,7 @@ const agreementEnds = `SELECT b.id, p.arrival, iif(b.confirmed_at > 0, 0, b.aske
 	FROM booking b CROSS JOIN booking_person p ON p.booking = b.booking WHERE b.room IN (` + herRooms + `)
 	UNION ALL SELECT p.id, p.arrival, p.asked_at, o.kind, p.at, p.asked_at,
 		CASE p.state WHEN {pairing: accepted} THEN ?2 WHEN {pairing: asked} THEN p.deadline
-			ELSE min((SELECT max(e.clock >> 16) / 1000 FROM entry e WHERE e.aggregate = p.offer AND instr(e.body, p.id)),
+			ELSE min((SELECT max(instant(e.clock)) FROM entry e WHERE e.aggregate = p.offer AND instr(e.body, p.id)),
 				max(p.deadline, p.answered_at, p.called_off, (p.finished_on + 1) * 86400)) END
 	FROM pairing p CROSS JOIN offer o ON o.offer = p.offer WHERE p.offer IN (` + herOffers + `)`
 
@@ -173,15 +173,15 @@ func (s *ownScope) findSupported(ctx context.Context, a *asking) error {
 	if err != nil || len(supported) == 0 {
 		return err
 	}
-	agreements, err := a.ids(ctx, `SELECT b.id FROM booking_person p CROSS JOIN booking b ON b.booking = p.booking WHERE p.arrival IN `+myPeople+`
-		UNION SELECT id FROM pairing WHERE arrival IN `+myPeople, list(supported))
+	agreements, err := a.ids(ctx, `SELECT b.id FROM booking_person p CROSS JOIN booking b ON b.booking = p.booking WHERE p.arrival IN ids(?1)
+		UNION SELECT id FROM pairing WHERE arrival IN ids(?1)`, list(supported))
 	if err != nil {
 		return err
 	}
 	for _, id := range slices.Concat(supported, agreements) {
 		s.supported[id] = true
 	}
-	sharers, err := a.ids(ctx, "SELECT p.arrival FROM booking b CROSS JOIN booking_person p ON p.booking = b.booking WHERE b.id IN "+myPeople, list(agreements))
+	sharers, err := a.ids(ctx, "SELECT p.arrival FROM booking b CROSS JOIN booking_person p ON p.booking = b.booking WHERE b.id IN ids(?1)", list(agreements))
 	if err != nil {
 		return err
 	}
@@ -200,8 +200,8 @@ func (s *ownScope) findListings(ctx context.Context, a *asking, agreements strin
 		row              int64
 		id, home, helper core.ID
 	}
-	listings, err := collect(ctx, a, `SELECT r.room, r.id, r.home, ifnull(r.host, r.owner) FROM booking b CROSS JOIN room r ON r.room = b.room WHERE b.id IN `+myPeople+`
-		UNION SELECT o.offer, o.id, NULL, o.volunteer FROM pairing p CROSS JOIN offer o ON o.offer = p.offer WHERE p.id IN `+myPeople,
+	listings, err := collect(ctx, a, `SELECT r.room, r.id, r.home, ifnull(r.host, r.owner) FROM booking b CROSS JOIN room r ON r.room = b.room WHERE b.id IN ids(?1)
+		UNION SELECT o.offer, o.id, NULL, o.volunteer FROM pairing p CROSS JOIN offer o ON o.offer = p.offer WHERE p.id IN ids(?1)`,
 		[]any{agreements}, func(l *listing) []any { return []any{&l.row, &l.id, &l.home, &l.helper} })
 	if err != nil {
 		return err
@@ -219,9 +219,9 @@ func (s *ownScope) findListings(ctx context.Context, a *asking, agreements strin
 				s.helpers[person] = true
 			}
 		}
-		s.listings[l.id], err = a.ids(ctx, `SELECT id FROM booking WHERE room = ?2 AND id NOT IN `+myPeople+`
-			UNION SELECT c.id FROM booking b CROSS JOIN change c ON c.booking = b.booking WHERE b.room = ?2 AND b.id NOT IN `+myPeople+`
-			UNION SELECT id FROM pairing WHERE offer = ?2 AND id NOT IN `+myPeople, agreements, l.row)
+		s.listings[l.id], err = a.ids(ctx, `SELECT id FROM booking WHERE room = :row AND id NOT IN ids(:agreements)
+			UNION SELECT c.id FROM booking b CROSS JOIN change c ON c.booking = b.booking WHERE b.room = :row AND b.id NOT IN ids(:agreements)
+			UNION SELECT id FROM pairing WHERE offer = :row AND id NOT IN ids(:agreements)`, params{"agreements": agreements, "row": l.row})
 		if err != nil {
 			return err
 		}

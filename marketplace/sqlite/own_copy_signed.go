@@ -59,14 +59,20 @@ type unsignedEntry struct {
 
 // unsigned returns those in a range of rows, in order.
 func (w *logWriter) unsigned(ctx context.Context, from, to int64, vouchers []core.DeviceID) ([]unsignedEntry, error) {
-	return collect(ctx, w.t, `SELECT e.id, e.body, EXISTS (SELECT 1 FROM signed WHERE entry = e.id AND signer = ?4),
+	return collect(ctx, w.t, `SELECT e.id, e.body, EXISTS (SELECT 1 FROM signed WHERE entry = e.id AND signer = :number),
 			EXISTS (SELECT 1 FROM signed s CROSS JOIN device m ON m.id = s.signer
-				WHERE s.entry = e.id AND m.key IN (SELECT unhex(value) FROM json_each(?5))), d.seq = 1 AND e.outcome = {outcome: applied}
-		FROM (SELECT e.id FROM aggregate g CROSS JOIN entry e ON e.aggregate = g.id WHERE g.kind = {aggregate: system} AND e.id BETWEEN ?1 AND ?2
-			UNION ALL SELECT entry FROM statement WHERE kind = ?3 AND entry BETWEEN ?1 AND ?2) x
+				WHERE s.entry = e.id AND m.key IN ids(:vouchers)), d.seq = 1 AND e.outcome = {outcome: applied}
+		FROM (SELECT e.id FROM aggregate g CROSS JOIN entry e ON e.aggregate = g.id WHERE g.kind = {aggregate: system} AND e.id BETWEEN :from AND :to
+			UNION ALL SELECT entry FROM statement WHERE kind = :guardianNamed AND entry BETWEEN :from AND :to) x
 			CROSS JOIN entry e ON e.id = x.id CROSS JOIN device d ON d.id = e.id >> 40
 		WHERE NOT EXISTS (SELECT 1 FROM signed WHERE entry = x.id AND signer = x.id >> 40) ORDER BY e.id`,
-		[]any{from, to, core.GuardianNamed{}.Kind(), w.log.number, list(vouchers)},
+		params{
+			"from":          from,
+			"to":            to,
+			"guardianNamed": core.GuardianNamed{}.Kind(),
+			"number":        w.log.number,
+			"vouchers":      list(vouchers),
+		}.Args(),
 		func(e *unsignedEntry) []any { return []any{&e.row, &e.body, &e.byMe, &e.byAnyone, &e.isJoining} })
 }
 

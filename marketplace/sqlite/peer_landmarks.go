@@ -160,7 +160,7 @@ func (a *asking) markRemovals(ctx context.Context, marks *computer.Landmarks) er
 	}
 	marks.FreshRemoval, marks.RecentRemoval = last > a.now-day, last > a.now-recentRemoval
 	marks.Removals, err = a.placesOf(ctx, `SELECT d.key, max(e.id) FROM entry e CROSS JOIN device d ON d.id = e.id >> 40
-		WHERE e.aggregate IN (SELECT id FROM aggregate WHERE kind = {aggregate: system}) AND (e.clock >> 16) / 1000 <= ?
+		WHERE e.aggregate IN (SELECT id FROM aggregate WHERE kind = {aggregate: system}) AND instant(e.clock) <= ?
 		GROUP BY d.id`, last)
 	for id := range marks.Removals {
 		if !marks.Managers[id] {

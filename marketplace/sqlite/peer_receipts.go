@@ -150,11 +150,16 @@ func (a *asking) delivery(ctx context.Context) (s computer.Standing, err error) 
 		return s, err
 	}
 	// A stop can make a computer announce itself. Counting that as a change would show the stop to a stopped person.
-	_, err = one(ctx, a, `SELECT e.id - ?1 FROM entry e CROSS JOIN aggregate g ON g.id = e.aggregate
-		WHERE e.id BETWEEN ?1 AND ?2 AND g.kind <> ?3 AND g.id NOT IN (SELECT statement FROM version_seen)
+	_, err = one(ctx, a, `SELECT e.id - :first FROM entry e CROSS JOIN aggregate g ON g.id = e.aggregate
+		WHERE e.id BETWEEN :first AND :last AND g.kind <> :aggregateLetter AND g.id NOT IN (SELECT statement FROM version_seen)
 			AND NOT EXISTS (SELECT 1 FROM delivered d WHERE d.statement = g.id)
-			AND NOT EXISTS (SELECT 1 FROM safety s WHERE s.statement = g.id AND s.list = ?4) ORDER BY e.id DESC LIMIT 1`,
-		[]any{rowID(log, 0), rowID(log, maxSeq), core.AggregateLetter, int(safety.ListUpdates)}, &s.Latest)
+			AND NOT EXISTS (SELECT 1 FROM safety s WHERE s.statement = g.id AND s.list = :listUpdates) ORDER BY e.id DESC LIMIT 1`,
+		params{
+			"first":           rowID(log, 0),
+			"last":            rowID(log, maxSeq),
+			"aggregateLetter": core.AggregateLetter,
+			"listUpdates":     int(safety.ListUpdates),
+		}.Args(), &s.Latest)
 	if err != nil {
 		return s, err
 	}
@@ -183,12 +188,17 @@ func (a *asking) delivery(ctx context.Context) (s computer.Standing, err error) 
 // otherComputers returns the other members' current keys, with how much of one log each holds.
 func (a *asking) otherComputers(ctx context.Context, log int64) ([]computer.Computer, error) {
 	heard := map[core.DeviceID]computer.Computer{}
-	err := a.each(ctx, `SELECT unhex(substr(key, length(?1) + 1)), value ->> '$.What.Route',
-			min(value ->> '$.What.Heard', ?4), min(value ->> '$.What.Linked', ?4),
-			(SELECT e.id - ?2 FROM entry e WHERE e.id = ?2 + (value ->> (?3 || '.Seq')) AND `+markHash+` = value ->> (?3 || '.Hash')),
-			(SELECT (d.clock >> 16) / 1000 FROM device d WHERE d.key = unhex(substr(setting.key, length(?1) + 1)))
-		FROM setting WHERE key BETWEEN ?1 AND ?1 || 'g' AND json_valid(value)`,
-		[]any{settingReceipt, rowID(log, 0), fmt.Sprintf(`$.What.Logs."%d"`, log), a.now}, func(scan scanner) error {
+	err := a.each(ctx, `SELECT unhex(substr(key, length(:settingReceipt) + 1)), value ->> '$.What.Route',
+			min(value ->> '$.What.Heard', :now), min(value ->> '$.What.Linked', :now),
+			(SELECT e.id - :first FROM entry e WHERE e.id = :first + (value ->> (:path || '.Seq')) AND `+markHash+` = value ->> (:path || '.Hash')),
+			(SELECT instant(d.clock) FROM device d WHERE d.key = unhex(substr(setting.key, length(:settingReceipt) + 1)))
+		FROM setting WHERE key BETWEEN :settingReceipt AND :settingReceipt || 'g' AND json_valid(value)`,
+		params{
+			"settingReceipt": settingReceipt,
+			"first":          rowID(log, 0),
+			"path":           fmt.Sprintf(`$.What.Logs."%d"`, log),
+			"now":            a.now,
+		}.Args(), func(scan scanner) error {
 			var c computer.Computer
 			err := scan(&c.Device, &c.Route, &c.Heard, &c.Linked, &c.Holds, &c.Saved)
 			heard[c.Device] = c

@@ -147,7 +147,7 @@ func (t *tx) projectGapsOf(ctx context.Context, id core.ID, agreed agreements) e
 		return err
 	}
 	if row == 0 {
-		return t.exec(ctx, "DELETE FROM gap WHERE arrival = "+numberOf, id)
+		return t.exec(ctx, "DELETE FROM gap WHERE arrival = record(?)", id)
 	}
 	gaps := arrivals.GapsOf(a, agreed.beds, agreed.pickups)
 	if len(gaps)+len(existing) == 0 {
@@ -173,35 +173,45 @@ func (t *tx) projectGapsOf(ctx context.Context, id core.ID, agreed agreements) e
 }
 
 // gapsOf reads the stored gaps of the arrival with that row id.
-func gapsOf(ctx context.Context, q querier, arrival int64) (all []command.Gap, err error) {
-	err = q.each(ctx, "SELECT "+gapColumns+" FROM gap g WHERE g.arrival = ? ORDER BY g.place", []any{arrival}, func(scan scanner) error {
-		g, err := scanGap(scan)
-		all = append(all, g)
-		return err
-	})
-	return all, err
+func gapsOf(ctx context.Context, q querier, arrival int64) ([]command.Gap, error) {
+	return collectRows(ctx, q, gapColumns, "FROM gap g WHERE g.arrival = ? ORDER BY g.place", []any{arrival})
 }
 
-const gapColumns = "g.kind, g.cause, g.about, g.starts, g.ends, g.every, g.holds, g.held, g.shows, g.shown"
-
-func scanGap(scan scanner) (g command.Gap, err error) {
-	err = scan(gapFields(&g)...)
-	return g, err
-}
-
-// gapFields is where gapColumns go.
-func gapFields(g *command.Gap) []any {
-	return []any{&g.Kind, &g.Cause, &g.About, &g.Nights.From, &g.Nights.To, &g.All, &g.Holds.From, &g.Holds.Until, &g.Shows.From, &g.Shows.Until}
+func gapColumns(g *command.Gap) []column {
+	return []column{
+		{"g.kind", &g.Kind},
+		{"g.cause", &g.Cause},
+		{"g.about", &g.About},
+		{"g.starts", &g.Nights.From},
+		{"g.ends", &g.Nights.To},
+		{"g.every", &g.All},
+		{"g.holds", &g.Holds.From},
+		{"g.held", &g.Holds.Until},
+		{"g.shows", &g.Shows.From},
+		{"g.shown", &g.Shows.Until},
+	}
 }
 
 // plannedArrival reads the fields of an arrival that its gaps depend on, and its row id, which is zero if there is none.
 func plannedArrival(ctx context.Context, q querier, id core.ID) (a core.Arrival, row int64, err error) {
 	var arranged string
 	f := &a.Facts
-	_, err = one(ctx, q, `SELECT arrival, org, route, at, airport, nights, closed, lands_since, airport_since, arranged,
-		home_from, lost_from, looking_at FROM arrival WHERE arrival = `+numberOf, []any{id},
-		&row, &f.Org, &f.Route, &f.At, &f.Airport, &f.Nights, &a.Closed, &a.LandsSince, &a.AirportSince, &arranged,
-		&a.Housing.From, &a.Housing.LostFrom, &a.Housing.LookingAt)
+	columns := []column{
+		{"arrival", &row},
+		{"org", &f.Org},
+		{"route", &f.Route},
+		{"at", &f.At},
+		{"airport", &f.Airport},
+		{"nights", &f.Nights},
+		{"closed", &a.Closed},
+		{"lands_since", &a.LandsSince},
+		{"airport_since", &a.AirportSince},
+		{"arranged", &arranged},
+		{"home_from", &a.Housing.From},
+		{"lost_from", &a.Housing.LostFrom},
+		{"looking_at", &a.Housing.LookingAt},
+	}
+	_, err = oneRow(ctx, q, columns, "FROM arrival WHERE arrival = record(?)", []any{id})
 	for line := range strings.Lines(arranged) {
 		var x core.Arrangement
 		if _, err := fmt.Sscan(line, &x.Gap, &x.Days.From, &x.Days.To); err != nil {

@@ -76,9 +76,7 @@ type agreements struct {
 // readAgreements returns the agreements of each arrival.
 func readAgreements(ctx context.Context, q querier, arrivals []core.ID) ([]agreements, error) {
 	all, ids := make([]agreements, len(arrivals)), list(arrivals)
-	err := eachPlannedBed(ctx, q, `SELECT j.key, `+plannedBedColumns+` FROM json_each(?) j
-		CROSS JOIN booking_person p ON p.arrival = unhex(j.value) `+plannedBedJoins, []any{ids},
-		func(i int, b command.PlannedBed) { all[i].beds = append(all[i].beds, b) })
+	err := eachPlannedBed(ctx, q, arrivals, "", func(i int, b command.PlannedBed) { all[i].beds = append(all[i].beds, b) })
 	if err != nil {
 		return nil, err
 	}
@@ -97,39 +95,50 @@ func readAgreements(ctx context.Context, q querier, arrivals []core.ID) ([]agree
 	return all, err
 }
 
-const (
-	plannedBedColumns = `b.id, b.state, b.deadline, b.starts, b.ends, b.left_on, b.ended_by, b.reason, b.ended_at,
-		r.state, r.host_left, r.id, b.arrived_on, b.people > 1, p.left_on IS NOT NULL, p.left_on, p.own_home,
-		ifnull(b.host, b.owner), b.accepted_at, p.first_left, b.arrival_put_off`
-	plannedBedJoins = `CROSS JOIN booking b ON b.booking = p.booking CROSS JOIN room r ON r.room = b.room`
-)
-
-// eachPlannedBed runs a query for an index followed by plannedBedColumns, and any more columns.
-func eachPlannedBed(ctx context.Context, q querier, query string, args []any, f func(int, command.PlannedBed), more ...any) error {
-	var row struct {
-		index    int
-		bed      command.PlannedBed
+// eachPlannedBed reads the beds of some arrivals, with any more columns. f also gets the arrival's place in the list.
+func eachPlannedBed(ctx context.Context, q querier, arrivals []core.ID, order string, f func(int, command.PlannedBed), more ...column) error {
+	var (
+		place    int
+		b        command.PlannedBed
 		room     core.RoomState
 		hostLeft bool
 		isOff    bool
 		left     core.GuestLeft
+	)
+	columns := []column{
+		{"j.key", &place},
+		{"b.id", &b.Booking},
+		{"b.state", &b.State},
+		{"b.deadline", &b.Deadline},
+		{"b.starts", &b.Dates.From},
+		{"b.ends", &b.Dates.To},
+		{"b.left_on", &b.LeftOn},
+		{"b.ended_by", &b.By},
+		{"b.reason", &b.Reason},
+		{"b.ended_at", &b.Ended},
+		{"r.state", &room},
+		{"r.host_left", &hostLeft},
+		{"r.id", &b.Room},
+		{"b.arrived_on", &b.ArrivedOn},
+		{"b.people > 1", &b.Shared},
+		{"p.left_on IS NOT NULL", &isOff},
+		{"p.left_on", &left.On},
+		{"p.own_home", &left.OwnHome},
+		{"ifnull(b.host, b.owner)", &b.Host},
+		{"b.accepted_at", &b.Accepted},
+		{"p.first_left", &b.FirstLeft},
+		{"b.arrival_put_off", &b.ArrivalPutOff},
 	}
-	b := &row.bed
-	columns := []any{
-		&row.index, &b.Booking, &b.State, &b.Deadline, &b.Dates.From, &b.Dates.To, &b.LeftOn, &b.By, &b.Reason, &b.Ended,
-		&row.room, &row.hostLeft, &b.Room, &b.ArrivedOn, &b.Shared, &row.isOff, &row.left.On, &row.left.OwnHome,
-		&b.Host, &b.Accepted, &b.FirstLeft, &b.ArrivalPutOff,
-	}
-	columns = append(columns, more...)
-	return q.each(ctx, query, args, func(scan scanner) error {
-		*b = command.PlannedBed{}
-		err := scan(columns...)
-		b.Reason = b.Reason.Plain() // plans need no private reason, and more people see them
-		b.Out = guests.RoomOut(row.room, row.hostLeft)
-		if row.isOff {
-			*b = b.For(&row.left)
+	const from = `FROM json_each(?) j CROSS JOIN booking_person p ON p.arrival = unhex(j.value)
+		CROSS JOIN booking b ON b.booking = p.booking CROSS JOIN room r ON r.room = b.room `
+	return eachRow(ctx, q, append(columns, more...), from+order, []any{list(arrivals)}, func() error {
+		bed := b
+		bed.Reason = bed.Reason.Plain() // plans need no private reason, and more people see them
+		bed.Out = guests.RoomOut(room, hostLeft)
+		if isOff {
+			bed = bed.For(&left)
 		}
-		f(row.index, *b)
-		return err
+		f(place, bed)
+		return nil
 	})
 }

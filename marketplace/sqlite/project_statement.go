@@ -13,7 +13,7 @@ import (
 // stays out of the general table, which is read without an index.
 func projectAnyStatement(ctx context.Context, t *tx, a *aggregate, e *core.Entry) error {
 	for _, index := range []func(context.Context, *tx, *aggregate, *core.Entry) error{
-		projectContact, projectErased, projectVolunteer, notePayerChanged, noteCopiesChanged,
+		projectNaming, projectContact, projectErased, projectVolunteer, notePayerChanged, noteCopiesChanged,
 	} {
 		if err := index(ctx, t, a, e); err != nil {
 			return err
@@ -83,7 +83,7 @@ func projectLink(ctx context.Context, t *tx, a *aggregate, e *core.Entry) (own b
 	}
 	t.watchLinks(ctx, other)
 	return true, t.exec(ctx, `INSERT OR REPLACE INTO link (record, other, statement, kind, entry)
-		VALUES (?1, ?2, ?3, ?4, ?5), (?2, ?1, ?3, ?4, ?5)`, one, other, a.id, e.Kind, entry)
+		VALUES (:one, :other, :id, :kind, :entry), (:other, :one, :id, :kind, :entry)`, params{"one": one, "other": other, "id": a.id, "kind": e.Kind, "entry": entry})
 }
 
 // projectContact lists a statement under the member whose contact details it holds; nil removes it.
@@ -100,8 +100,8 @@ func projectContact(ctx context.Context, t *tx, a *aggregate, e *core.Entry) err
 		err = t.touchWhere(ctx, `SELECT b.room FROM booking b WHERE b.room IN (SELECT room FROM room WHERE `+hostedBy+`)
 				AND +b.state IN ({booking: accepted, confirmed, arrived})
 			UNION SELECT o.offer FROM offer o CROSS JOIN pairing p ON p.offer = o.offer WHERE o.volunteer = ?1 AND p.state = {pairing: accepted}
-			UNION SELECT o.offer FROM safety s CROSS JOIN entry merged ON merged.id = s.entry CROSS JOIN offer o
-				WHERE s.list = ?2 AND instr(merged.body, ?1) AND instr(merged.body, o.volunteer)`, f.Person, int(safety.ListMerges))
+			UNION SELECT o.offer FROM naming merged CROSS JOIN naming other ON other.statement = merged.statement
+				CROSS JOIN offer o ON o.volunteer = other.record WHERE merged.record = ?1 AND merged.kind = ?2`, f.Person, core.MemberMerged{}.Kind())
 	}
 	if err != nil {
 		return err

@@ -387,13 +387,18 @@ func collect[T any](ctx context.Context, q querier, query string, args []any, co
 	err = q.each(ctx, query, args, func(scan scanner) error {
 		row = *new(T)
 		err := scan(into...)
-		if len(all) == cap(all) { // append would copy a long list 5 times over
-			all = slices.Grow(all, len(all))
-		}
-		all = append(all, row)
+		all = appendDoubling(all, row)
 		return err
 	})
 	return all, err
+}
+
+// appendDoubling is append for a list that may be long, which append would copy 5 times over.
+func appendDoubling[T any](all []T, row T) []T {
+	if len(all) == cap(all) {
+		all = slices.Grow(all, len(all))
+	}
+	return append(all, row)
 }
 
 // collectColumn is collect for a query of one column.

@@ -31,7 +31,7 @@ func (a *asking) withoutBed(ctx context.Context, w *where, stillNeeded bool) err
 		gaps := slices.Clone(a.gapsForLeads(p.arrival.Facts.Org, p.gaps))
 		return roster.WithoutBed(slices.DeleteFunc(gaps, func(g command.Gap) bool { return g.Shows.Until <= since }), a.now)
 	})
-	w.and("iif(a.arrival IN (SELECT value FROM json_each(?)), a.arrival IN (SELECT value FROM json_each(?)), "+lacksBed+")",
+	w.and("iif(a.arrival IN list(?), a.arrival IN list(?), "+lacksBed+")",
 		planRows(plans, nil), bedless, a.now, a.now, since, a.now, a.now, roster.Soon(a.today).To)
 	return err
 }
@@ -103,10 +103,11 @@ func (a *asking) fillBookingGap(ctx context.Context, r *bookings.BookingRow) err
 		}
 	}
 	var guest core.ID // any of those who share it
-	_, err := one(ctx, a, "SELECT "+gapColumns+`, p.arrival FROM booking b CROSS JOIN booking_person p ON p.booking = b.booking
+	columns := append(gapColumns(&r.Gap), column{"p.arrival", &guest})
+	_, err := oneRow(ctx, a, columns, `FROM booking b CROSS JOIN booking_person p ON p.booking = b.booking
 		CROSS JOIN aggregate x ON x.subject = p.arrival CROSS JOIN gap g ON g.arrival = x.id
-		WHERE b.id = ?1 AND p.left_on IS NULL AND g.about = ?1 AND g.shows <= ?2 AND g.shown > ?2 ORDER BY g.kind LIMIT 1`,
-		[]any{r.Booking, a.now}, append(gapFields(&r.Gap), &guest)...)
+		WHERE b.id = :booking AND p.left_on IS NULL AND g.about = :booking AND g.shows <= :now AND g.shown > :now ORDER BY g.kind LIMIT 1`,
+		params{"booking": r.Booking, "now": a.now}.Args())
 	if err != nil || r.Gap.Kind != core.GapDouble && r.Gap.Kind != core.GapCountedTwice {
 		return err
 	}
@@ -228,15 +229,15 @@ func (a *asking) readGapsExcept(ctx context.Context, rows *today.Rows, known []i
 	if len(a.affairs(ctx).Orgs) == 0 {
 		return nil
 	}
-	rows.Gaps, err = collect(ctx, a, "SELECT "+gapColumns+`, a.id, a.at, a.org, iif(g.about IS NULL, '',
-			coalesce((SELECT guest_org FROM booking WHERE id = g.about), (SELECT guest_org FROM pairing WHERE id = g.about)))
-		FROM `+openGaps+` AND g.shows <= ?1
-		AND g.arrival NOT IN (SELECT value FROM json_each(?4))
-		AND (?2 OR g.about IS NOT NULL OR g.org IN (SELECT value FROM json_each(?3))) ORDER BY g.arrival, g.place`,
-		[]any{a.now, a.me.Roles.Has(core.RoleCoordinator), list(a.affairs(ctx).Orgs), list(known)},
-		func(g *today.Gap) []any {
-			return append(gapFields(&g.Gap), &g.Arrival, &g.At, &g.Org, &g.AgreedBy)
-		})
+	columns := func(g *today.Gap) []column {
+		const agreedBy = `iif(g.about IS NULL, '',
+			coalesce((SELECT guest_org FROM booking WHERE id = g.about), (SELECT guest_org FROM pairing WHERE id = g.about)))`
+		return append(gapColumns(&g.Gap), column{"a.id", &g.Arrival}, column{"a.at", &g.At}, column{"a.org", &g.Org}, column{agreedBy, &g.AgreedBy})
+	}
+	rows.Gaps, err = collectRows(ctx, a, columns, `FROM `+openGaps+` AND g.shows <= ?1
+		AND g.arrival NOT IN list(?4)
+		AND (?2 OR g.about IS NOT NULL OR g.org IN list(?3)) ORDER BY g.arrival, g.place`,
+		[]any{a.now, a.me.Roles.Has(core.RoleCoordinator), list(a.affairs(ctx).Orgs), list(known)})
 	if err != nil {
 		return err
 	}

@@ -12,48 +12,35 @@ import (
 	"settle.example/settle/marketplace/volunteers"
 )
 
-// The queries of misfits share their arguments: one arrival or NULL, the user's organisations or NULL for all, now and the
-// oldest news. They only choose what is worth checking, because checking means folding and decrypting.
+// The queries of misfits only choose what is worth checking, because checking means folding and decrypting.
 const (
-	misfitArrival = "v.closed = 0 AND (?2 IS NULL OR v.org IN " + myTrusts + ")"
+	misfitArrival = "v.closed = 0 AND (:isCoordinator OR v.org IN list(:trusts))"
 	// No comparison with the time of the request, because an earlier edit can get here later.
 	wasEdited = `EXISTS (SELECT 1 FROM entry e WHERE e.aggregate = v.arrival
 		AND e.clock < (SELECT clock FROM entry WHERE id = v.last_entry))`
 
 	isBlocked = "EXISTS (SELECT 1 FROM block k WHERE k.room = b.room AND k.starts < b.ends AND k.ends > b.starts)"
 
-	misfitBookings = misfitColumns + " FROM booking b" + misfitGuests + " ORDER BY b.id"
+	misfitBookings = "FROM booking b" + misfitGuests + " ORDER BY b.id"
 	// Without NOT INDEXED, SQLite reads every agreed booking by its state.
-	misfitBookingsOfOne = misfitColumns + " FROM booking b NOT INDEXED" + misfitGuests +
-		" AND b.booking IN (SELECT booking FROM booking_person WHERE arrival = ?1) ORDER BY b.id"
+	misfitBookingsOfOne = "FROM booking b NOT INDEXED" + misfitGuests +
+		" AND b.booking IN (SELECT booking FROM booking_person WHERE arrival = :guest) ORDER BY b.id"
 
-	misfitColumns = `SELECT b.id, v.id, b.room_changed OR b.site <> v.site OR b.guest_org <> v.org
-		OR r.state IN ({room: retired, suspended}) OR r.host_left OR r.checked_until BETWEEN 1 AND ?4 - 1
-		OR (SELECT count(*) FROM change c WHERE c.booking = b.booking) > 1
-		OR v.elsewhere > b.starts AND v.elsewhere < b.ends OR ` + isBlocked + ` OR ifnull((
-			SELECT h.lodger_limit < (SELECT sum(guests) FROM room WHERE home = h.id)
-				AND EXISTS (SELECT 1 FROM entry WHERE aggregate = h.home AND id <> h.last_entry)
-			FROM home h WHERE h.home = (SELECT id FROM aggregate WHERE subject = r.home)), 0),
-		` + wasEdited + `, v.last_entry, v.needs, r.id, r.home, ifnull(r.host, r.owner), r.outcode, r.supply, r.features,
-		b.state = {booking: arrived}`
 	misfitGuests = ` CROSS JOIN booking_person p ON p.booking = b.booking
 			CROSS JOIN aggregate g ON g.subject = p.arrival CROSS JOIN arrival v ON v.arrival = g.id CROSS JOIN room r ON r.room = b.room
-		WHERE b.state IN ({booking: requested, accepted, confirmed, arrived}) AND b.ends > ?4 AND (b.deadline = 0 OR b.deadline >= ?3)
+		WHERE b.state IN ({booking: requested, accepted, confirmed, arrived}) AND b.ends > :today AND (b.deadline = 0 OR b.deadline >= :now)
 			AND p.left_on IS NULL AND (b.state = {booking: requested} OR NOT r.host_left AND r.state <> {room: suspended})
 			AND ` + misfitArrival
 
-	misfitPairings = `SELECT p.id, v.id, p.state = {pairing: declined}, o.kind = {help: pickup} AND ` + wasEdited + `,
-			v.last_entry, v.needs, o.volunteer, o.kind, o.state, o.volunteer_left, o.airports, o.days, o.starts, o.until,
-			iif(o.kind = {help: pickup}, v.airport, ''), iif(p.at > 0, p.at, max(v.at, p.asked_at))
-		FROM pairing p CROSS JOIN offer o ON o.offer = p.offer
+	misfitPairings = `FROM pairing p CROSS JOIN offer o ON o.offer = p.offer
 			CROSS JOIN aggregate g ON g.subject = p.arrival CROSS JOIN arrival v ON v.arrival = g.id
-		WHERE ((p.state = {pairing: accepted} OR p.state = {pairing: asked} AND p.deadline >= ?3) AND (p.at > ?3 OR p.at = 0 OR p.at = ?5)
-				AND (o.kind <> {help: buddy} OR max(v.at, p.asked_at) > ?6
-					OR EXISTS (SELECT 1 FROM contact t WHERE t.pairing = p.pairing AND t.happened > ?7))
-			OR p.state = {pairing: declined} AND iif(p.at > 0, p.at > ?3 OR p.at = ?5, p.answered_at > ?4)
+		WHERE ((p.state = {pairing: accepted} OR p.state = {pairing: asked} AND p.deadline >= :now) AND (p.at > :now OR p.at = 0 OR p.at = :anyTimeToday)
+				AND (o.kind <> {help: buddy} OR max(v.at, p.asked_at) > :buddySince
+					OR EXISTS (SELECT 1 FROM contact t WHERE t.pairing = p.pairing AND t.happened > :contactSince))
+			OR p.state = {pairing: declined} AND iif(p.at > 0, p.at > :now OR p.at = :anyTimeToday, p.answered_at > :since)
 				AND NOT EXISTS (SELECT 1 FROM help_call c WHERE c.arrival = p.arrival AND c.kind = o.kind AND (c.open OR c.at >= p.asked_at))
 				AND (o.kind <> {help: pickup} OR EXISTS (SELECT 1 FROM gap x WHERE x.arrival = v.arrival AND x.kind = {gap: pickup}
-					AND x.holds <= ?3 AND x.held > ?3))
+					AND x.holds <= :now AND x.held > :now))
 				AND NOT EXISTS (SELECT 1 FROM pairing n CROSS JOIN offer f ON f.offer = n.offer WHERE n.arrival = p.arrival
 					AND f.kind = o.kind AND n.id <> p.id AND (n.state IN ({pairing: accepted, done})
 						OR n.state = {pairing: asked} AND n.deadline >= p.answered_at
@@ -80,24 +67,75 @@ type misfitCandidate struct {
 	begins            core.Instant
 }
 
+func misfitRoomColumns(c *misfitCandidate) []column {
+	return []column{
+		{"b.id", &c.id},
+		{"v.id", &c.guest},
+		{`b.room_changed OR b.site <> v.site OR b.guest_org <> v.org
+		OR r.state IN ({room: retired, suspended}) OR r.host_left OR r.checked_until BETWEEN 1 AND :today - 1
+		OR (SELECT count(*) FROM change c WHERE c.booking = b.booking) > 1
+		OR v.elsewhere > b.starts AND v.elsewhere < b.ends OR ` + isBlocked + ` OR ifnull((
+			SELECT h.lodger_limit < (SELECT sum(guests) FROM room WHERE home = h.id)
+				AND EXISTS (SELECT 1 FROM entry WHERE aggregate = h.home AND id <> h.last_entry)
+			FROM home h WHERE h.home = (SELECT id FROM aggregate WHERE subject = r.home)), 0)`, &c.changed},
+		{wasEdited, &c.edited},
+		{"v.last_entry", &c.last},
+		{"v.needs", &c.needs},
+		{"r.id", &c.room.ID},
+		{"r.home", &c.room.Home},
+		{"ifnull(r.host, r.owner)", &c.room.Host},
+		{"r.outcode", &c.room.Outcode},
+		{"r.supply", &c.room.Supply},
+		{"r.features", &c.features},
+		{"b.state = {booking: arrived}", &c.staying},
+	}
+}
+
+func misfitHelpColumns(c *misfitCandidate) []column {
+	return []column{
+		{"p.id", &c.id},
+		{"v.id", &c.guest},
+		{"p.state = {pairing: declined}", &c.changed},
+		{"o.kind = {help: pickup} AND " + wasEdited, &c.edited},
+		{"v.last_entry", &c.last},
+		{"v.needs", &c.needs},
+		{"o.volunteer", &c.offer.Volunteer},
+		{"o.kind", &c.offer.Kind},
+		{"o.state", &c.state},
+		{"o.volunteer_left", &c.left},
+		{"o.airports", &c.airports},
+		{"o.days", &c.offer.Days},
+		{"o.starts", &c.offer.From},
+		{"o.until", &c.offer.Until},
+		{"iif(o.kind = {help: pickup}, v.airport, '')", &c.airport},
+		{"iif(p.at > 0, p.at, max(v.at, p.asked_at))", &c.begins},
+	}
+}
+
 type gapsByGuest = map[core.ID][]command.Gap
 
 // misfits asks the rules for rooms and help again, for one arrival or, if that is zero, all whom the user acts for.
 func (a *asking) misfits(ctx context.Context, arrival core.ID) (gapsByGuest, error) {
-	args := []any{orNull(arrival), list(a.myOrgs()), a.now}
-	if a.me.Roles.Has(core.RoleCoordinator) {
-		args[1] = nil
-	}
-	bookings, pairings := misfitBookings, misfitPairings+" AND ?1 IS NULL"
+	args := params{
+		"guest":         arrival,
+		"isCoordinator": a.me.Roles.Has(core.RoleCoordinator),
+		"trusts":        list(a.myOrgs()),
+		"now":           a.now,
+		"today":         a.today,
+		"since":         a.now - today.NewsDays*day,
+		"anyTimeToday":  core.LandingOn(a.today),
+		"buddySince":    a.now - (volunteers.BuddyDays+1)*day,
+		"contactSince":  a.today - volunteers.BuddyDays,
+	}.Args()
+	bookings, pairings := misfitBookings, misfitPairings
 	if !arrival.IsZero() {
-		bookings, pairings = misfitBookingsOfOne, misfitPairings+" AND p.arrival = ?1"
+		bookings, pairings = misfitBookingsOfOne, misfitPairings+" AND p.arrival = :guest"
 	}
+
 	all := gapsByGuest{}
-	if err := a.misfitRooms(ctx, bookings, append(args, a.today), all); err != nil {
+	if err := a.misfitRooms(ctx, bookings, args, all); err != nil {
 		return nil, err
 	}
-	args = append(args, a.now-today.NewsDays*day, core.LandingOn(a.today))
-	args = append(args, a.now-(volunteers.BuddyDays+1)*day, a.today-volunteers.BuddyDays)
 	return all, a.misfitHelp(ctx, pairings+" ORDER BY +p.id", args, all)
 }
 
@@ -107,9 +145,7 @@ func mayHaveLostApproval(c command.Clearance) bool {
 }
 
 func (a *asking) misfitRooms(ctx context.Context, query string, args []any, all gapsByGuest) error {
-	found, err := a.misfitCandidates(ctx, query, args, func(c *misfitCandidate) []any {
-		return []any{&c.room.ID, &c.room.Home, &c.room.Host, &c.room.Outcode, &c.room.Supply, &c.features, &c.staying}
-	})
+	found, err := a.misfitCandidates(ctx, misfitRoomColumns, query, args)
 	if err != nil || len(found) == 0 {
 		return err
 	}
@@ -159,10 +195,7 @@ func (a *asking) addRoomMisfit(ctx context.Context, booking core.ID, all gapsByG
 }
 
 func (a *asking) misfitHelp(ctx context.Context, query string, args []any, all gapsByGuest) error {
-	found, err := a.misfitCandidates(ctx, query, args, func(c *misfitCandidate) []any {
-		f := &c.offer
-		return []any{&f.Volunteer, &f.Kind, &c.state, &c.left, &c.airports, &f.Days, &f.From, &f.Until, &c.airport, &c.begins}
-	})
+	found, err := a.misfitCandidates(ctx, misfitHelpColumns, query, args)
 	if err != nil {
 		return err
 	}
@@ -213,10 +246,8 @@ func (a *asking) hasDaysAway(ctx context.Context, person core.ID) (bool, error) 
 }
 
 // misfitCandidates runs one of the queries, and adds the encrypted needs of the guests whose records have been edited.
-func (a *asking) misfitCandidates(ctx context.Context, query string, args []any, more func(*misfitCandidate) []any) ([]misfitCandidate, error) {
-	found, err := collect(ctx, a, query, args, func(c *misfitCandidate) []any {
-		return append([]any{&c.id, &c.guest, &c.changed, &c.edited, &c.last, &c.needs}, more(c)...)
-	})
+func (a *asking) misfitCandidates(ctx context.Context, columns func(*misfitCandidate) []column, query string, args []any) ([]misfitCandidate, error) {
+	found, err := collectRows(ctx, a, columns, query, args)
 	var lasts []int64
 	var edited []*misfitCandidate
 	for i := range found {

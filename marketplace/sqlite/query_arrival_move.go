@@ -18,8 +18,8 @@ func (a *asking) readMoves(ctx context.Context, rows *today.Rows) (err error) {
 		return nil
 	}
 	rows.Moved, err = a.ids(ctx, `SELECT a.id FROM arrival_move m CROSS JOIN arrival a ON a.arrival = m.arrival
-		WHERE NOT a.closed AND (m.asked_for <> '' OR a.lead IS NULL AND a.org IN `+myTrusts+` AND max(m.at, a.at) > ?3)
-		ORDER BY a.at, a.id`, a.withAffairs(ctx, a.now-today.NewsDays*day)...)
+		WHERE NOT a.closed AND (m.asked_for <> '' OR a.lead IS NULL AND a.org IN list(:trusts) AND max(m.at, a.at) > :since)
+		ORDER BY a.at, a.id`, params{"trusts": list(a.affairs(ctx).Orgs), "since": a.now - today.NewsDays*day})
 	if err != nil {
 		return err
 	}
@@ -39,11 +39,16 @@ func (a *asking) readExpectedTwice(ctx context.Context, rows *today.Rows) error 
 		last int64
 	}
 	all, err := collect(ctx, a, `WITH due AS NOT MATERIALIZED (
-			SELECT arrival, id, org, at, last_entry FROM arrival WHERE at > ?3 AND NOT closed AND (?5 OR org IN `+myTrusts+`))
+			SELECT arrival, id, org, at, last_entry FROM arrival WHERE at > :now AND NOT closed AND (:isCoordinator OR org IN list(:trusts)))
 		SELECT id, org, at, last_entry FROM due WHERE at IN (
 			SELECT at FROM due CROSS JOIN entry e ON e.aggregate = due.arrival GROUP BY at
-			HAVING min(arrival) <> max(arrival) AND (min(org) <> max(org) OR min(e.id) >> 40 <> max(e.id) >> 40) ORDER BY at LIMIT ?4)
-		ORDER BY at, id LIMIT ?4`, a.withAffairs(ctx, a.now, namesCompared, a.me.Roles.Has(core.RoleCoordinator)),
+			HAVING min(arrival) <> max(arrival) AND (min(org) <> max(org) OR min(e.id) >> 40 <> max(e.id) >> 40) ORDER BY at LIMIT :namesCompared)
+		ORDER BY at, id LIMIT :namesCompared`, params{
+		"trusts":        list(a.affairs(ctx).Orgs),
+		"now":           a.now,
+		"namesCompared": namesCompared,
+		"isCoordinator": a.me.Roles.Has(core.RoleCoordinator),
+	}.Args(),
 		func(c *candidate) []any { return []any{&c.id, &c.org, &c.at, &c.last} })
 	if err != nil || len(all) == 0 {
 		return err

@@ -136,7 +136,7 @@ func (a *asking) fillRemainingGuests(ctx context.Context, r *bookings.BookingRow
 // arrivalNames returns an arrival's name, if readable, and its alias.
 func (a *asking) arrivalNames(ctx context.Context, arrival core.ID) (name, alias string, err error) {
 	var last int64
-	found, err := one(ctx, a, "SELECT a.last_entry, t.value FROM arrival a LEFT JOIN text t ON t.entry = a.alias_entry AND t.field = {field: alias} WHERE a.arrival = "+numberOf,
+	found, err := one(ctx, a, "SELECT a.last_entry, t.value FROM arrival a LEFT JOIN text t ON t.entry = a.alias_entry AND t.field = {field: alias} WHERE a.arrival = record(?)",
 		[]any{arrival}, &last, &alias)
 	if !found || err != nil {
 		return "", "", err
@@ -172,7 +172,7 @@ func namesIn(fields map[core.Field]string) []string {
 func (a *asking) arrivalsNamed(ctx context.Context, text string) ([]core.ID, error) {
 	var readable where
 	if !a.me.Roles.Has(core.RoleCoordinator) {
-		readable.and("org IN (SELECT value FROM json_each(?)) OR pastoral = ?", list(a.affairs(ctx).Orgs), orNull(a.me.Person))
+		readable.and("org IN list(?) OR pastoral = ?", list(a.affairs(ctx).Orgs), orNull(a.me.Person))
 	}
 	var ids, named []core.ID
 	var lasts []int64

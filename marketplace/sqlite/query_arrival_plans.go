@@ -144,9 +144,9 @@ func (a *asking) workOutRechecks(ctx context.Context, only core.ID) error {
 
 // guestsWithOtherPlans finds those whose transport outside Settle may be out of date, or whose imported stay fills a gap.
 func (a *asking) guestsWithOtherPlans(ctx context.Context, only core.ID) (all []core.ID, _ error) {
-	whose := "?1 IS NULL"
+	whose := "TRUE"
 	if !only.IsZero() {
-		whose = "v.arrival = (SELECT id FROM aggregate WHERE subject = ?1)"
+		whose = "v.arrival = record(:guest)"
 	}
 	stops, err := safety.Guards{}.StoppedRooms(trialView{ctx, a})
 	if err != nil {
@@ -157,12 +157,12 @@ func (a *asking) guestsWithOtherPlans(ctx context.Context, only core.ID) (all []
 		mayLackMeeter = mayLackMeeter || a.sys.HasLeft(person, 0)
 	}
 	found, err := collect(ctx, a, `SELECT id, 0 FROM arrival v WHERE `+whose+` AND `+pickupMayBeAhead+` AND arranged <> ''
-			AND (max(lands_since, airport_since) > 0 OR ?5 AND char(10) || arranged LIKE '%' || char(10) || {gap: pickup} || ' %'
+			AND (max(lands_since, airport_since) > 0 OR :mayLackMeeter AND char(10) || arranged LIKE '%' || char(10) || {gap: pickup} || ' %'
 				OR EXISTS (SELECT 1 FROM gap g WHERE g.arrival = v.arrival AND g.cause = {cause: arranged}))
-		UNION SELECT v.id, v.at FROM (SELECT 1 FROM statement WHERE kind = ?4 LIMIT 1) CROSS JOIN arrival v
+		UNION SELECT v.id, v.at FROM (SELECT 1 FROM statement WHERE kind = :stayImported LIMIT 1) CROSS JOIN arrival v
 			CROSS JOIN gap g ON g.arrival = v.arrival
-			WHERE `+whose+` AND v.at < ?2 AND v.closed = 0 AND g.kind = {gap: bed} AND g.starts < ?3 ORDER BY 2`,
-		[]any{orNull(only), a.now, a.today, core.StayImported{}.Kind(), mayLackMeeter},
+			WHERE `+whose+` AND v.at < :now AND v.closed = 0 AND g.kind = {gap: bed} AND g.starts < :today ORDER BY 2`,
+		params{"guest": only, "now": a.now, "today": a.today, "stayImported": core.StayImported{}.Kind(), "mayLackMeeter": mayLackMeeter}.Args(),
 		func(l *today.Landing) []any { return []any{&l.Arrival, &l.At} })
 	for i := 0; i < len(found) && err == nil; i++ {
 		var stays []core.Range
@@ -203,7 +203,7 @@ func (a *asking) finishedStays(ctx context.Context, guest core.ID, lands core.In
 
 func (a *asking) readPlan(ctx context.Context, guest core.ID, misfits []command.Gap) (*recheckedPlan, error) {
 	p := &recheckedPlan{misfits: misfits}
-	found, err := one(ctx, a, "SELECT arrival FROM arrival WHERE arrival = "+numberOf, []any{guest}, &p.row)
+	found, err := one(ctx, a, "SELECT arrival FROM arrival WHERE arrival = record(?)", []any{guest}, &p.row)
 	if !found || a.mask.hides(guest) {
 		return nil, err
 	}
@@ -273,14 +273,12 @@ func storedGaps(ctx context.Context, q querier, rows []int64) (map[int64][]comma
 	}
 	var row int64
 	var g command.Gap
-	into := append(gapFields(&g), &row)
+	columns := append(gapColumns(&g), column{"g.arrival", &row})
 	// The primary key gives each person's gaps in order, and sorting them again is slow.
-	err := q.each(ctx, "SELECT "+gapColumns+", g.arrival FROM json_each(?) j CROSS JOIN gap g ON g.arrival = j.value",
-		[]any{list(slices.Sorted(maps.Keys(all)))}, func(scan scanner) error {
-			g = command.Gap{}
-			err := scan(into...)
+	err := eachRow(ctx, q, columns, "FROM json_each(?) j CROSS JOIN gap g ON g.arrival = j.value",
+		[]any{list(slices.Sorted(maps.Keys(all)))}, func() error {
 			all[row] = append(all[row], g)
-			return err
+			return nil
 		})
 	return all, err
 }

@@ -11,7 +11,7 @@ import (
 	"settle.example/settle/marketplace/guests"
 )
 
-const amongArrivals = "a.id IN (SELECT unhex(value) FROM json_each(?))"
+const amongArrivals = "a.id IN ids(?)"
 
 // Starters returns the leads of some arrivals. For those in the user's care, it adds the manager and first working day.
 func (s *Store) Starters(ctx context.Context, ids []core.ID) (map[core.ID]arrivals.Starter, error) {
@@ -97,7 +97,7 @@ func (a *asking) onlyWithTeam(ctx context.Context, w *where, f guests.ArrivalFil
 		if err != nil {
 			return err
 		}
-		w.and("a.lead IN (SELECT unhex(value) FROM json_each(?))", records)
+		w.and("a.lead IN ids(?)", records)
 	}
 	if strings.TrimSpace(f.Manager) == "" {
 		return nil

@@ -54,16 +54,30 @@ func (s *Store) Arrived(ctx context.Context, f support.Filter) (all support.Peop
 func (a *asking) landings(ctx context.Context, f support.Filter) ([]landing, error) {
 	const stayEnded = `SELECT p.arrival FROM booking b CROSS JOIN booking_person p ON p.booking = b.booking
 		WHERE b.state IN ({booking: confirmed, arrived, completed, ended_early})
-			AND coalesce(p.left_on, nullif(b.left_on, 0), b.ends) BETWEEN ?4 AND ?5`
-	return collect(ctx, a, `SELECT a.arrival, a.id, g.revision, hex(g.state), a.org, a.at, a.closed,
-			EXISTS (SELECT 1 FROM booking_person WHERE arrival = a.id), EXISTS (SELECT 1 FROM pairing WHERE arrival = a.id),
-			a.id IN (SELECT p.arrival FROM booking b CROSS JOIN booking_person p ON p.booking = b.booking WHERE b.state = {booking: no_show})
-		FROM arrival a CROSS JOIN aggregate g ON g.id = a.arrival
-		WHERE a.at < ?2 AND (a.at >= ?1 OR ?3 AND a.id IN (`+stayEnded+`))`,
-		[]any{startOf(f.Landed.From), startOf(f.Landed.To), f.Detail == support.Steps, f.Landed.From, f.Landed.To - 1},
-		func(l *landing) []any {
-			return []any{&l.row, &l.id, &l.revision, &l.state, &l.org, &l.at, &l.closed, &l.booked, &l.paired, &l.noShow}
-		})
+			AND coalesce(p.left_on, nullif(b.left_on, 0), b.ends) BETWEEN :firstDay AND :lastDay`
+	columns := func(l *landing) []column {
+		return []column{
+			{"a.arrival", &l.row},
+			{"a.id", &l.id},
+			{"g.revision", &l.revision},
+			{"hex(g.state)", &l.state},
+			{"a.org", &l.org},
+			{"a.at", &l.at},
+			{"a.closed", &l.closed},
+			{"EXISTS (SELECT 1 FROM booking_person WHERE arrival = a.id)", &l.booked},
+			{"EXISTS (SELECT 1 FROM pairing WHERE arrival = a.id)", &l.paired},
+			{"a.id IN (SELECT p.arrival FROM booking b CROSS JOIN booking_person p ON p.booking = b.booking WHERE b.state = {booking: no_show})", &l.noShow},
+		}
+	}
+	return collectRows(ctx, a, columns, `FROM arrival a CROSS JOIN aggregate g ON g.id = a.arrival
+		WHERE a.at < :until AND (a.at >= :from OR :withSteps AND a.id IN (`+stayEnded+`))`,
+		params{
+			"from":      startOf(f.Landed.From),
+			"until":     startOf(f.Landed.To),
+			"withSteps": f.Detail == support.Steps,
+			"firstDay":  f.Landed.From,
+			"lastDay":   f.Landed.To - 1,
+		}.Args())
 }
 
 func (a *asking) thoseWhoCame(ctx context.Context, people []traveller, detail support.Detail) (all support.People, err error) {

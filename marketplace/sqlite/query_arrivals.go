@@ -62,7 +62,7 @@ func (a *asking) whereArrivals(ctx context.Context, f guests.ArrivalFilter) (whe
 		w.and("a.at >= ? AND a.at < ?", startOf(a.today), a.now+7*day) // Home lists today's arrivals all day
 	}
 	if f.Within7 && !f.EveryOrg {
-		w.and("(a.org IN (SELECT value FROM json_each(?)) OR a.pastoral = ?)", list(a.myOrgs()), orNull(a.me.Person))
+		w.and("(a.org IN list(?) OR a.pastoral = ?)", list(a.myOrgs()), orNull(a.me.Person))
 	}
 	if !f.Closed {
 		w.and("a.closed = 0")
@@ -87,7 +87,7 @@ func (a *asking) whereArrivals(ctx context.Context, f guests.ArrivalFilter) (whe
 			}
 			named = append(named, managed...)
 		}
-		w.and(`(a.id IN (SELECT unhex(value) FROM json_each(?))
+		w.and(`(a.id IN ids(?)
 			OR holds(concat_ws(' ', a.site, a.airport, a.staff_group, (SELECT t.value FROM text t WHERE t.entry = a.alias_entry AND t.field = {field: alias})), ?))`,
 			list(named), f.Text)
 	}
@@ -160,14 +160,6 @@ func (a *asking) arrivalsByName(ctx context.Context, w where, desc bool, limit, 
 	return a.arrivals(ctx, found)
 }
 
-// arrivalRows reads one row for each number in its first argument, in that order; the other arguments are the time.
-// Someone who has moved into 2 rooms is in the later one, although their departure has not been recorded.
-const arrivalRows = `SELECT a.id, a.org, a.site, a.staff_group, a.route, a.at, a.airport, a.nights, a.needs, a.budget, a.closed, a.last_entry, t.value,
-	a.arrival, a.arranged <> '' OR a.home_from > 0 AND a.home_from <= a.at / 86400 + max(a.nights, 1),
-	(SELECT b.booking FROM booking_person p CROSS JOIN booking b ON b.booking = p.booking
-		WHERE p.arrival = a.id AND ` + bedRank + ` > 0 ORDER BY ` + bedRank + ` DESC, iif(b.state = {booking: arrived}, -b.starts, b.starts), b.id LIMIT 1)
-	FROM json_each(?) j CROSS JOIN arrival a ON a.arrival = j.value LEFT JOIN text t ON t.entry = a.alias_entry AND t.field = {field: alias} ORDER BY j.key`
-
 // listedArrival is what is read for a whole page at once, to fill in its rows.
 type listedArrival struct {
 	row, last, bed int64
@@ -175,16 +167,40 @@ type listedArrival struct {
 	fields         map[core.Field]string
 }
 
+// arrivalColumns takes the time twice. Someone who has moved into 2 rooms is in the later one, although their departure
+// has not been recorded.
+func arrivalColumns(r *guests.ArrivalRow, l *listedArrival) []column {
+	return []column{
+		{"a.id", &r.Arrival},
+		{"a.org", &r.Org},
+		{"a.site", &r.Site},
+		{"a.staff_group", &r.Group},
+		{"a.route", &r.Route},
+		{"a.at", &r.At},
+		{"a.airport", &r.Airport},
+		{"a.nights", &r.Nights},
+		{"a.needs", &r.Needs},
+		{"a.budget", &r.Budget},
+		{"a.closed", &r.Closed},
+		{"a.last_entry", &l.last},
+		{"t.value", &r.Alias},
+		{"a.arrival", &l.row},
+		{"a.arranged <> '' OR a.home_from > 0 AND a.home_from <= a.at / 86400 + max(a.nights, 1)", &l.hasArranged},
+		{`(SELECT b.booking FROM booking_person p CROSS JOIN booking b ON b.booking = p.booking
+		WHERE p.arrival = a.id AND ` + bedRank + ` > 0 ORDER BY ` + bedRank + ` DESC, iif(b.state = {booking: arrived}, -b.starts, b.starts), b.id LIMIT 1)`, &l.bed},
+	}
+}
+
 func (a *asking) arrivals(ctx context.Context, found []int64) ([]guests.ArrivalRow, error) {
 	rows := make([]guests.ArrivalRow, 0, len(found))
 	listed, lasts := make([]listedArrival, 0, len(found)), make([]int64, 0, len(found))
-	err := a.each(ctx, arrivalRows, []any{a.now, a.now, list(found)}, func(scan scanner) error {
-		var r guests.ArrivalRow
-		var l listedArrival
-		err := scan(&r.Arrival, &r.Org, &r.Site, &r.Group, &r.Route, &r.At, &r.Airport, &r.Nights, &r.Needs, &r.Budget, &r.Closed,
-			&l.last, &r.Alias, &l.row, &l.hasArranged, &l.bed)
+	var r guests.ArrivalRow
+	var l listedArrival
+	const from = `FROM json_each(?) j CROSS JOIN arrival a ON a.arrival = j.value
+		LEFT JOIN text t ON t.entry = a.alias_entry AND t.field = {field: alias} ORDER BY j.key`
+	err := eachRow(ctx, a, arrivalColumns(&r, &l), from, []any{a.now, a.now, list(found)}, func() error {
 		rows, listed, lasts = append(rows, r), append(listed, l), append(lasts, l.last)
-		return err
+		return nil
 	})
 	if err != nil {
 		return nil, err
@@ -249,10 +265,20 @@ func (a *asking) fillArrival(ctx context.Context, r *guests.ArrivalRow, l listed
 		var w where
 		w.and("b.booking = ? AND p.arrival = ?", l.bed, r.Arrival)
 		a.onlyOwnBeds(&w)
-		found, err := one(ctx, a, "SELECT b.id, "+guestStateAt+`, b.starts, b.ends, b.left_on, r.id, t.value, r.outcode, ifnull(b.host, b.owner),
-				b.people > 1
-			FROM booking b CROSS JOIN booking_person p ON p.booking = b.booking`+bookingJoin+w.String(),
-			append([]any{a.now}, w.args...), &r.Booking, &r.BedState, &r.BedFrom, &ends, &left, &r.BedRoom, &r.BedTitle, &outcode, &host, &shared)
+		columns := []column{
+			{"b.id", &r.Booking},
+			{guestStateAt, &r.BedState},
+			{"b.starts", &r.BedFrom},
+			{"b.ends", &ends},
+			{"b.left_on", &left},
+			{"r.id", &r.BedRoom},
+			{"t.value", &r.BedTitle},
+			{"r.outcode", &outcode},
+			{"ifnull(b.host, b.owner)", &host},
+			{"b.people > 1", &shared},
+		}
+		found, err := oneRow(ctx, a, columns, "FROM booking b CROSS JOIN booking_person p ON p.booking = b.booking"+bookingJoin+w.String(),
+			append([]any{a.now}, w.args...))
 		if err != nil {
 			return err
 		}
@@ -292,9 +318,9 @@ func (a *asking) fillArrival(ctx context.Context, r *guests.ArrivalRow, l listed
 // false if there is none of these.
 func (a *asking) pairedAs(ctx context.Context, arrival core.ID, kind core.OfferKind) (state core.PairingState, ok bool, err error) {
 	ok, err = one(ctx, a, `SELECT p.state FROM pairing p CROSS JOIN offer o ON o.offer = p.offer
-		WHERE p.arrival = ?1 AND o.kind = ?2 AND (p.state IN ({pairing: accepted, done, ended}) OR p.state = {pairing: asked} AND p.deadline >= ?3)
+		WHERE p.arrival = :arrival AND o.kind = :kind AND (p.state IN ({pairing: accepted, done, ended}) OR p.state = {pairing: asked} AND p.deadline >= :now)
 		ORDER BY CASE p.state WHEN {pairing: accepted} THEN 0 WHEN {pairing: done} THEN 1 WHEN {pairing: ended} THEN 2 ELSE 3 END, p.asked_at DESC, p.id LIMIT 1`,
-		[]any{arrival, kind, a.now}, &state)
+		params{"arrival": arrival, "kind": kind, "now": a.now}.Args(), &state)
 	return state, ok, err
 }
 
@@ -312,7 +338,7 @@ func (s *Store) ArrivalDetail(ctx context.Context, id core.ID) (arrivals.Arrival
 
 func (a *asking) readArrival(ctx context.Context, id core.ID, d *arrivals.ArrivalDetail) error {
 	var row int64
-	found, err := one(ctx, a, "SELECT arrival FROM arrival WHERE arrival = "+numberOf, []any{id}, &row)
+	found, err := one(ctx, a, "SELECT arrival FROM arrival WHERE arrival = record(?)", []any{id}, &row)
 	if err != nil {
 		return err
 	}
@@ -366,16 +392,17 @@ func (a *asking) fillArrivalDetail(ctx context.Context, d *arrivals.ArrivalDetai
 	return a.fillLastingWishes(ctx, d.Pairings)
 }
 
-// pickupMayBeAhead is true of an arrival who has yet to land at the time ?2. It is also true if they came up to 60 days
-// early, and a pickup outside Settle is still arranged for the day ?3 or later.
-const pickupMayBeAhead = `at > ?2 - 60 * 86400 AND (at > ?2 - 86400 OR lands_since > 0
-	AND CAST(substr(arranged, nullif(instr(char(10) || arranged, char(10) || {gap: pickup} || ' '), 0) + 2) AS INTEGER) >= ?3)`
+// pickupMayBeAhead is true of an arrival who has yet to land. It is also true if they came up to 60 days
+// early, and a pickup outside Settle is still arranged for today or later.
+const pickupMayBeAhead = `at > :now - 60 * 86400 AND (at > :now - 86400 OR lands_since > 0
+	AND CAST(substr(arranged, nullif(instr(char(10) || arranged, char(10) || {gap: pickup} || ' '), 0) + 2) AS INTEGER) >= :today)`
 
 // OutdatedPickups returns the user's guests whose taxi or colleague expects another flight.
 func (s *Store) OutdatedPickups(ctx context.Context) (all []guests.ArrivalRow, err error) {
 	err = s.ask(ctx, func(a *asking) error {
-		guests, err := a.ids(ctx, `SELECT id FROM arrival WHERE org IN (SELECT value FROM json_each(?1)) AND `+pickupMayBeAhead+`
-			AND arranged <> '' AND max(lands_since, airport_since) > 0`, list(a.affairs(ctx).Orgs), a.now, a.today)
+		guests, err := a.ids(ctx, `SELECT id FROM arrival WHERE org IN list(:trusts) AND `+pickupMayBeAhead+`
+			AND arranged <> '' AND max(lands_since, airport_since) > 0`,
+			params{"trusts": list(a.affairs(ctx).Orgs), "now": a.now, "today": a.today})
 		if err != nil {
 			return err
 		}

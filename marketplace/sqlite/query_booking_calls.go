@@ -98,7 +98,7 @@ func (a *asking) fillTurn(ctx context.Context, b *bookings.BookingRow) error {
 	} else if err != nil {
 		return err
 	}
-	if open, err := one(ctx, a, "SELECT 1 FROM call WHERE open AND arrival = "+numberOf, []any{b.Arrival}, nil); !open {
+	if open, err := one(ctx, a, "SELECT 1 FROM call WHERE open AND arrival = record(?)", []any{b.Arrival}, nil); !open {
 		return err
 	}
 	calls, err := a.callsOf(ctx, b.Arrival)

@@ -159,7 +159,7 @@ func (a *asking) fillMovesIn(ctx context.Context, rows []bookings.BookingRow, nu
 	if !slices.ContainsFunc(rows, func(r bookings.BookingRow) bool { return r.State == core.StateConfirmed }) {
 		return nil
 	}
-	dues, err := a.lateDues(ctx, "b.booking IN (SELECT value FROM json_each(?)) AND +b.state = {booking: confirmed}", list(numbers))
+	dues, err := a.lateDues(ctx, "b.booking IN list(?) AND +b.state = {booking: confirmed}", list(numbers))
 	for i := range rows {
 		r := &rows[i]
 		if day := bookings.StayDaysOfRow(r, dues[r.Booking]).MovesIn; day > r.Dates.From && r.ArrivedOn.IsZero() {
@@ -174,7 +174,7 @@ func (a *asking) onlyStartsWork(ctx context.Context, guest core.ID, lands core.I
 	if !core.MayLackTime(lands) {
 		return false, nil
 	}
-	mayBeInUK, err := one(ctx, a, "SELECT 1 FROM arrival WHERE airport = '' AND arrival = "+numberOf, []any{guest}, nil)
+	mayBeInUK, err := one(ctx, a, "SELECT 1 FROM arrival WHERE airport = '' AND arrival = record(?)", []any{guest}, nil)
 	if !mayBeInUK {
 		return false, err
 	}

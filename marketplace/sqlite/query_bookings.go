@@ -68,10 +68,10 @@ func (a *asking) whereBookings(ctx context.Context, f bookings.BookingFilter) (w
 		for i, s := range f.States {
 			states[i] = int(s)
 		}
-		w.and(shownStateAt+" IN (SELECT value FROM json_each(?))", orNull(a.me.Person), a.now, list(states))
+		w.and(shownStateAt+" IN list(?)", orNull(a.me.Person), a.now, list(states))
 	}
 	if !f.Room.IsZero() {
-		w.and("b.room = "+numberOf, f.Room)
+		w.and("b.room = record(?)", f.Room)
 	}
 	if !f.Arrival.IsZero() {
 		w.and("b.booking IN (SELECT booking FROM booking_person WHERE arrival = ?)", f.Arrival)
@@ -105,7 +105,7 @@ func (a *asking) whereBookings(ctx context.Context, f bookings.BookingFilter) (w
 // noDraftsOfOthers hides drafts from everyone except their lead and that lead's organisation. A host must not see who
 // might ask for their room.
 func (a *asking) noDraftsOfOthers(w *where) {
-	w.and("(b.state <> {booking: draft} OR b.lead = ? OR b.guest_org IN (SELECT value FROM json_each(?)))", a.me.Person, list(a.myOrgs()))
+	w.and("(b.state <> {booking: draft} OR b.lead = ? OR b.guest_org IN list(?))", a.me.Person, list(a.myOrgs()))
 }
 
 // myBookings returns the alternative conditions for a booking to be the user's. They are its host or lead, or act for
@@ -125,8 +125,8 @@ func (a *asking) myBookings() []where {
 	}
 	if orgs := a.myOrgs(); len(orgs) > 0 {
 		var guest, org where
-		guest.and("b.guest_org IN (SELECT value FROM json_each(?))", list(orgs))
-		org.and("b.host IS NULL AND b.host_org IN (SELECT value FROM json_each(?))", list(orgs))
+		guest.and("b.guest_org IN list(?)", list(orgs))
+		org.and("b.host IS NULL AND b.host_org IN list(?)", list(orgs))
 		all = append(all, guest, org)
 	}
 	return all
@@ -144,7 +144,7 @@ func (a *asking) whereBookingText(ctx context.Context, w *where, text string) er
 		return err
 	}
 	w.and(`unlikely(b.booking IN (SELECT q.booking FROM json_each(?) j JOIN booking_person q ON q.arrival = unhex(j.value))
-		OR b.booking IN (SELECT value FROM json_each(?))
+		OR b.booking IN list(?)
 		OR b.booking IN (SELECT q.booking FROM arrival g CROSS JOIN text t ON t.entry = g.alias_entry AND t.field = {field: alias}
 			CROSS JOIN booking_person q ON q.arrival = g.id WHERE holds(concat_ws('', t.value), ?))
 		OR ifnull(b.host, b.owner) IN (SELECT p.id FROM person p CROSS JOIN text n ON n.entry = p.name_entry AND n.field = {field: name} WHERE holds(concat_ws('', n.value), ?))
@@ -184,10 +184,43 @@ func (a *asking) guestsNamed(ctx context.Context, text string) ([]int64, error) 
 	return named, nil
 }
 
-const bookingColumns = `b.booking, b.id, r.id, t.value, r.outcode, ` + bookingStateAt + `, b.starts, b.ends, b.week, b.people, b.staff_group, b.guest_org,
-	b.host_org, b.host, b.owner, b.deadline, b.arrived_on, b.left_on, b.arrival, r.photo, b.rtr_seen, b.via, b.began_entry,
-	` + bookingClashed + `,
-	(SELECT min(c.deadline) FROM change c WHERE ` + changeWaits + `)`
+// listedBooking is a booking's row, with what its texts are made from.
+type listedBooking struct {
+	bookings.BookingRow
+	host, owner core.ID
+	began       int64        // the entry that holds the guest's name
+	change      core.Instant // the deadline of one that is open
+}
+
+// bookingColumns takes the time twice.
+func bookingColumns(r *listedBooking) []column {
+	return []column{
+		{"b.id", &r.Booking},
+		{"r.id", &r.Room},
+		{"t.value", &r.RoomTitle},
+		{"r.outcode", &r.Outcode},
+		{bookingStateAt, &r.State},
+		{"b.starts", &r.Dates.From},
+		{"b.ends", &r.Dates.To},
+		{"b.week", &r.Week},
+		{"b.people", &r.People},
+		{"b.staff_group", &r.Group},
+		{"b.guest_org", &r.GuestOrg},
+		{"b.host_org", &r.HostOrg},
+		{"b.host", &r.host},
+		{"b.owner", &r.owner},
+		{"b.deadline", &r.Deadline},
+		{"b.arrived_on", &r.ArrivedOn},
+		{"b.left_on", &r.LeftOn},
+		{"b.arrival", &r.Arrival},
+		{"r.photo", &r.Photo},
+		{"b.rtr_seen", &r.RTRSeen},
+		{"b.via", &r.Via},
+		{"b.began_entry", &r.began},
+		{bookingClashed, &r.Clashed},
+		{"(SELECT min(c.deadline) FROM change c WHERE " + changeWaits + ")", &r.change},
+	}
+}
 
 // bookingClashed mirrors [core.Booking.Clashed].
 const bookingClashed = "ifnull(b.state = {booking: declined} AND b.reason = {reason: dates_no_longer_free} AND b.consent_at > 0, 0)"
@@ -198,18 +231,14 @@ const changeWaits = `c.booking = b.booking AND c.state = {change: open} AND c.de
 
 const bookingJoin = " CROSS JOIN room r ON r.room = b.room LEFT JOIN text t ON t.entry = r.text_entry AND t.field = {field: title}"
 
-// bookingsNumbered reads one row for each number in its last argument, in that order; the arguments before are the time.
-const bookingsNumbered = "SELECT " + bookingColumns + " FROM json_each(?) j CROSS JOIN booking b ON b.booking = j.value" + bookingJoin + " ORDER BY j.key"
-
 // bookings returns the rows of the bookings of those numbers.
 func (a *asking) bookings(ctx context.Context, found []int64) ([]bookings.BookingRow, error) {
-	rows := []bookings.BookingRow{}
-	var began []int64
-	err := a.each(ctx, bookingsNumbered, []any{a.now, a.now, list(found)}, func(scan scanner) error {
-		r, entry, err := a.bookingRow(ctx, scan)
-		rows, began = append(rows, r), append(began, entry)
-		return err
-	})
+	listed, err := collectRows(ctx, a, bookingColumns, "FROM json_each(?) j CROSS JOIN booking b ON b.booking = j.value"+bookingJoin+" ORDER BY j.key",
+		[]any{a.now, a.now, list(found)})
+	rows := make([]bookings.BookingRow, len(listed))
+	for i := 0; i < len(rows) && err == nil; i++ {
+		rows[i], err = a.bookingRow(ctx, &listed[i])
+	}
 	if err == nil {
 		err = a.fillMovesIn(ctx, rows, found)
 	}
@@ -223,7 +252,7 @@ func (a *asking) bookings(ctx context.Context, found []int64) ([]bookings.Bookin
 		if err := a.fillTurn(ctx, &rows[i]); err != nil {
 			return nil, err
 		}
-		err = a.fillGuest(ctx, &rows[i], began[i])
+		err = a.fillGuest(ctx, &rows[i], listed[i].began)
 	}
 	return rows, err
 }
@@ -237,30 +266,26 @@ func (a *asking) bookingsWhere(ctx context.Context, w where) ([]bookings.Booking
 	return a.bookings(ctx, found)
 }
 
-// bookingRow reads a row of bookingColumns, all but the guest's name. began is the entry that holds it.
-func (a *asking) bookingRow(ctx context.Context, scan scanner) (r bookings.BookingRow, began int64, err error) {
-	var host, owner core.ID
-	var change core.Instant
-	if err := scan(nil, &r.Booking, &r.Room, &r.RoomTitle, &r.Outcode, &r.State, &r.Dates.From, &r.Dates.To, &r.Week, &r.People, &r.Group, &r.GuestOrg,
-		&r.HostOrg, &host, &owner, &r.Deadline, &r.ArrivedOn, &r.LeftOn, &r.Arrival, &r.Photo, &r.RTRSeen, &r.Via, &began, &r.Clashed, &change); err != nil {
-		return r, 0, err
+// bookingRow adds all but the guest's name.
+func (a *asking) bookingRow(ctx context.Context, l *listedBooking) (r bookings.BookingRow, err error) {
+	r = l.BookingRow
+	hostPerson := cmp.Or(l.host, l.owner)
+	if r.RoomTitle, err = a.roomName(ctx, r.RoomTitle, r.Outcode, hostPerson); err != nil {
+		return r, err
 	}
-	if r.RoomTitle, err = a.roomName(ctx, r.RoomTitle, r.Outcode, cmp.Or(host, owner)); err != nil {
-		return r, 0, err
-	}
-	if !a.me.Person.IsZero() && cmp.Or(host, owner) == a.me.Person {
+	if !a.me.Person.IsZero() && hostPerson == a.me.Person {
 		r.State = r.State.ForHost(r.Dates, r.LeftOn)
 	}
-	r.HasChange = change > 0
+	r.HasChange = l.change > 0
 	if r.Deadline < a.now {
 		r.Deadline = 0
 	}
-	if r.HasChange && (r.Deadline == 0 || change < r.Deadline) {
-		r.Deadline = change
+	if r.HasChange && (r.Deadline == 0 || l.change < r.Deadline) {
+		r.Deadline = l.change
 	}
-	r.Side = a.sideOf(host, r.HostOrg, r.GuestOrg)
-	r.HostName, err = a.person(ctx, cmp.Or(host, owner))
-	return r, began, err
+	r.Side = a.sideOf(l.host, r.HostOrg, r.GuestOrg)
+	r.HostName, err = a.person(ctx, hostPerson)
+	return r, err
 }
 
 // sideOf is this person's side of a booking, by the domain's rule.

@@ -245,8 +245,8 @@ func (a *asking) hostsAway(ctx context.Context, only *core.Room) (map[core.ID]co
 		if err != nil {
 			return nil, err
 		}
-		same, err := a.ids(ctx, `SELECT id FROM room WHERE home = ?1 UNION SELECT id FROM room WHERE (host = ?2 OR owner = ?2) AND supply = ?3`,
-			orNull(r.Facts.Home), orNull(r.HostPerson()), core.SupplyHome)
+		same, err := a.ids(ctx, `SELECT id FROM room WHERE home = :home UNION SELECT id FROM room WHERE (host = :hostPerson OR owner = :hostPerson) AND supply = :supplyHome`,
+			params{"home": orNull(r.Facts.Home), "hostPerson": orNull(r.HostPerson()), "supplyHome": core.SupplyHome})
 		if err != nil {
 			return nil, err
 		}

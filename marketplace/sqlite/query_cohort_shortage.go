@@ -39,11 +39,11 @@ func (a *asking) bedNeeds(ctx context.Context, before core.Date) ([]cohort.Need,
 	}
 	// The nights are those of [command.Gap.ToBook].
 	needs, err := collect(ctx, a, `SELECT a.id, a.org, a.site, g.starts,
-			iif(g.every AND a.nights = 0 AND g.ends = g.starts + 1, g.starts + ?2, g.ends)
+			iif(g.every AND a.nights = 0 AND g.ends = g.starts + 1, g.starts + :usualNights, g.ends)
 		FROM gap g INDEXED BY gap_shown CROSS JOIN arrival a ON a.arrival = g.arrival
-		WHERE g.shown > ?1 AND g.kind = {gap: bed} AND g.holds <= ?1 AND g.held > ?1 AND g.starts < ?4 AND a.closed = 0
-			AND a.arrival NOT IN (SELECT value FROM json_each(?3))`,
-		[]any{a.now, core.UsualNights, planRows(plans, nil), before},
+		WHERE g.shown > :now AND g.kind = {gap: bed} AND g.holds <= :now AND g.held > :now AND g.starts < :before AND a.closed = 0
+			AND a.arrival NOT IN list(:plans)`,
+		params{"now": a.now, "usualNights": core.UsualNights, "plans": planRows(plans, nil), "before": before}.Args(),
 		func(n *cohort.Need) []any {
 			return []any{&n.Arrival, &n.Org, &n.Work.Code, &n.Nights.From, &n.Nights.To}
 		})

@@ -36,7 +36,7 @@ func (a *asking) homesOnOffer(ctx context.Context, period core.Range) ([]cohort.
 		return nil, err
 	}
 	rooms, err := collect(ctx, a, "SELECT s.room, s.cell, s.min_nights FROM spot s WHERE "+spotMatches,
-		append([]any{a.today}, anyRoom.args...), func(r *offeredRoom) []any { return []any{&r.row, &r.cell, &r.minNights} })
+		anyRoom.params.Args(), func(r *offeredRoom) []any { return []any{&r.row, &r.cell, &r.minNights} })
 	if err != nil {
 		return nil, err
 	}

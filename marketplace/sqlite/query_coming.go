@@ -37,7 +37,7 @@ func (a *asking) leadOf(
 	}
 	var entries []storedEntry
 	if !named.IsZero() {
-		entries, err = entriesWhere(ctx, a.querier, "aggregate = "+numberOf+" AND outcome = {outcome: applied} AND instr(body, ?)",
+		entries, err = entriesWhere(ctx, a.querier, "aggregate = record(?) AND outcome = {outcome: applied} AND instr(body, ?)",
 			arrival, []byte(core.TeamNamed{}.Kind()))
 	}
 	order, was := []core.ID{asked, named}, asked
@@ -284,7 +284,7 @@ func (a *asking) reminders(ctx context.Context, orgs []string) (all []notice.Pro
 	if !command.IsCivilHour(a.now) {
 		return nil, nil
 	}
-	const members = " IN (SELECT id FROM person WHERE org IN " + myTrusts + ")"
+	const members = " IN (SELECT id FROM person WHERE org IN list(?2))"
 	stays, err := a.stayPlans(ctx, `b.state = {booking: confirmed} AND b.starts <= ?1 + 1 AND b.ends > ?1
 		AND (b.starts >= ?1 OR v.at >= ?3 OR b.people > 1) AND r.state <> {room: suspended} AND r.host_left = 0
 		AND ifnull(b.host, b.owner)`+members, a.today, list(orgs), startOf(a.today))

@@ -79,9 +79,9 @@ func (a *asking) pickupRequests(ctx context.Context, p *coming.Plan, g *coming.G
 		pickup core.PlannedPickup
 	}
 	all, err := collect(ctx, a, `SELECT p.state, p.at, p.asked_at, o.volunteer, p.state IN ({pairing: accepted, done}) AND o.volunteer_left = 0,
-			iif(p.state = {pairing: asked} AND o.volunteer_left = 0, p.deadline, 0), max(p.called_off, iif(p.stopped_at < ?2, p.stopped_at, 0))
-		FROM pairing p CROSS JOIN offer o ON o.offer = p.offer WHERE p.arrival = ?1 AND o.kind = {help: pickup} ORDER BY p.asked_at DESC, p.id`,
-		[]any{g.Arrival, int64(math.MaxInt64)}, func(r *row) []any {
+			iif(p.state = {pairing: asked} AND o.volunteer_left = 0, p.deadline, 0), max(p.called_off, iif(p.stopped_at < :hostLeft, p.stopped_at, 0))
+		FROM pairing p CROSS JOIN offer o ON o.offer = p.offer WHERE p.arrival = :arrival AND o.kind = {help: pickup} ORDER BY p.asked_at DESC, p.id`,
+		params{"arrival": g.Arrival, "hostLeft": int64(math.MaxInt64)}.Args(), func(r *row) []any {
 			return []any{&r.pickup.State, &r.pickup.At, &r.pickup.Asked, &r.Driver, &r.Accepted, &r.AskedUntil, &r.Stopped}
 		})
 	if err != nil {

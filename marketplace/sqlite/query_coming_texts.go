@@ -130,7 +130,7 @@ func (a *asking) describeLead(ctx context.Context, p *coming.Plan) (err error) {
 // describeGuest does the same for a host's guest. A copy of details that have changed since is not used.
 func (a *asking) describeGuest(ctx context.Context, p *coming.Plan, g *coming.Guest) error {
 	var last int64
-	if found, err := one(ctx, a, "SELECT last_entry FROM arrival WHERE arrival = "+numberOf, []any{g.Arrival}, &last); !found {
+	if found, err := one(ctx, a, "SELECT last_entry FROM arrival WHERE arrival = record(?)", []any{g.Arrival}, &last); !found {
 		g.Flight.Waiting, g.Phone.Waiting = true, true
 		return err
 	}
@@ -199,6 +199,6 @@ func (a *asking) isOnlyRoom(ctx context.Context, room, host core.ID) (bool, erro
 	if host.IsZero() {
 		return false, nil
 	}
-	others, err := a.ids(ctx, "SELECT id FROM room WHERE (host = ?1 OR owner = ?1) AND id <> ?2 LIMIT 1", host, room)
+	others, err := a.ids(ctx, "SELECT id FROM room WHERE (host = :host OR owner = :host) AND id <> :room LIMIT 1", params{"host": host, "room": room})
 	return len(others) == 0, err
 }

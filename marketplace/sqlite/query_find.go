@@ -3,6 +3,7 @@ package sqlite
 import (
 	"cmp"
 	"context"
+	"maps"
 	"math"
 	"slices"
 
@@ -86,7 +87,7 @@ func (f *finder) addShortNotice(ctx context.Context) error {
 		return nil
 	}
 	inTime := len(f.hits)
-	f.args[noticeArg] = math.MaxInt32
+	f.params["daysAhead"] = math.MaxInt32
 	if err := f.find(ctx); err != nil {
 		return err
 	}
@@ -103,8 +104,7 @@ type finder struct {
 	background
 	search bookings.RoomSearch
 	limit  int
-	args   []any // of spotMatches
-	cells  []any // of cellMatches
+	params params // of spotMatches and cellMatches, and of the query that is running
 
 	countOnly bool // no hits are loaded
 	found     int
@@ -113,20 +113,18 @@ type finder struct {
 	own       map[int64]bool           // the only rooms that the user may find; nil for all
 }
 
-// Where a finder's args have the number of guests, and the days until the first night.
-const guestsArg, noticeArg = 2, 8
-
-// spotMatches are the conditions on a row of spot, with the arguments ?2 to ?15 that newFinder gives. Those that need
-// another table come last.
-const spotMatches = `s.features & ?2 = ?2 AND s.lapses > ?3 AND s.guests >= ?4 AND (?5 = 0 OR s.bathroom = ?5) AND ?6 >> s.supply & 1
-	AND (?7 = '' OR s.host_org = ?7) AND s.min_nights <= ?8 AND s.max_nights >= ?9 AND s.notice_days <= ?10 AND s.week <= ?11
-	AND (s.week <= ifnull((SELECT c.most FROM cap_area c WHERE c.cap = ?12 AND c.area = s.area AND c.included = 0), s.week)
-		OR NOT EXISTS (SELECT 1 FROM room r CROSS JOIN cap_area c ON c.cap = ?12 AND ` + overCap + ` WHERE r.room = s.room))
-	AND ifnull((SELECT b.ends FROM busy b WHERE b.room = s.room AND b.starts < ?13 ORDER BY b.starts DESC LIMIT 1), 0) <= ?14
-	AND NOT EXISTS (SELECT 1 FROM reopening u WHERE u.room = s.room AND u.starts < ?13 AND u.ends > ?14 AND u.until >= ?3)`
+// spotMatches are the conditions on a row of spot. Those that need another table come last.
+const spotMatches = `s.features & :features = :features AND s.lapses > :today AND s.guests >= :guests
+	AND (:bathroom = 0 OR s.bathroom = :bathroom) AND :supplies >> s.supply & 1 AND (:trust = '' OR s.host_org = :trust)
+	AND s.min_nights <= :mostNights AND s.max_nights >= :fewestNights AND s.notice_days <= :daysAhead AND s.week <= :mostRent
+	AND (s.week <= ifnull((SELECT c.most FROM cap_area c WHERE c.cap = :cap AND c.area = s.area AND c.included = 0), s.week)
+		OR NOT EXISTS (SELECT 1 FROM room r CROSS JOIN cap_area c ON c.cap = :cap AND ` + overCap + ` WHERE r.room = s.room))
+	AND ifnull((SELECT b.ends FROM busy b WHERE b.room = s.room AND b.starts < :to ORDER BY b.starts DESC LIMIT 1), 0) <= :from
+	AND NOT EXISTS (SELECT 1 FROM reopening u WHERE u.room = s.room AND u.starts < :to AND u.ends > :from AND u.until >= :today)`
 
 // cellMatches selects the cells that can contain a matching room.
-const cellMatches = "least <= ?1 AND pairs0 & ?2 = ?2 AND pairs1 & ?3 = ?3 AND pairs2 & ?4 = ?4 AND pairs3 & ?5 = ?5"
+const cellMatches = `least <= :mostRent AND pairs0 & :pairs0 = :pairs0 AND pairs1 & :pairs1 = :pairs1
+	AND pairs2 & :pairs2 = :pairs2 AND pairs3 & :pairs3 = :pairs3`
 
 func newFinder(ctx context.Context, a *asking, search bookings.RoomSearch) (*finder, error) {
 	dates := search.Dates
@@ -168,12 +166,24 @@ func newFinder(ctx context.Context, a *asking, search bookings.RoomSearch) (*fin
 	if err := f.readOwn(ctx); err != nil {
 		return nil, err
 	}
-	f.args = []any{
-		search.Features, a.today, max(search.Guests, 1), search.Bathroom, supply, search.HostOrg, atMostMin, atLeastMax, notice, most, policy,
-		f.search.Dates.To, f.search.Dates.From,
+	pairs := pairsOf(search.Features)
+	f.params = params{
+		"features":     search.Features,
+		"today":        a.today,
+		"guests":       max(search.Guests, 1),
+		"bathroom":     search.Bathroom,
+		"supplies":     supply,
+		"trust":        search.HostOrg,
+		"mostNights":   atMostMin,
+		"fewestNights": atLeastMax,
+		"daysAhead":    notice,
+		"mostRent":     most,
+		"cap":          policy,
+		"from":         f.search.Dates.From,
+		"to":           f.search.Dates.To,
+
+		"pairs0": pairs[0], "pairs1": pairs[1], "pairs2": pairs[2], "pairs3": pairs[3],
 	}
-	p := pairsOf(search.Features)
-	f.cells = []any{most, p[0], p[1], p[2], p[3]}
 	return f, nil
 }
 
@@ -239,7 +249,8 @@ type cellDistance struct {
 func (f *finder) cellsBetween(ctx context.Context, from, to float64) ([]cellDistance, error) {
 	south, north, west, east := boxAround(f.search.Lat, f.search.Lon, to)
 	var cells []cellDistance
-	err := f.eachCell(ctx, " AND lat BETWEEN ?6 AND ?7 AND lon BETWEEN ?8 AND ?9", []any{south, north, west, east}, func(at core.Cell, roomCount int) {
+	maps.Copy(f.params, params{"south": south, "north": north, "west": west, "east": east})
+	err := f.eachCell(ctx, " AND lat BETWEEN :south AND :north AND lon BETWEEN :west AND :east", func(at core.Cell, roomCount int) {
 		if distance := rooms.DistanceKM(at, f.search.Lat, f.search.Lon); distance > from && distance <= to {
 			cells = append(cells, cellDistance{spotCell(at), roomCount, distance})
 		}
@@ -251,8 +262,8 @@ func (f *finder) cellsBetween(ctx context.Context, from, to float64) ([]cellDist
 }
 
 // eachCell calls take for each cell that meets the condition and can contain a matching room.
-func (f *finder) eachCell(ctx context.Context, condition string, args []any, take func(at core.Cell, rooms int)) error {
-	return f.each(ctx, "SELECT lat, lon, rooms FROM cell WHERE "+cellMatches+condition, append(slices.Clone(f.cells), args...), func(scan scanner) error {
+func (f *finder) eachCell(ctx context.Context, condition string, take func(at core.Cell, rooms int)) error {
+	return f.each(ctx, "SELECT lat, lon, rooms FROM cell WHERE "+cellMatches+condition, f.params.Args(), func(scan scanner) error {
 		var at core.Cell
 		var rooms int
 		err := scan(&at.Lat, &at.Lon, &rooms)
@@ -284,7 +295,7 @@ func (f *finder) takeCells(ctx context.Context, cells []cellDistance) error {
 	return nil
 }
 
-const findInCells = "SELECT s.cell, s.week, s.tie, s.room FROM json_each(?1) j CROSS JOIN spot s ON s.cell = j.value WHERE " + spotMatches
+const findInCells = "SELECT s.cell, s.week, s.tie, s.room FROM json_each(:cells) j CROSS JOIN spot s ON s.cell = j.value WHERE " + spotMatches
 
 // takeBatch collects the matching rooms of several small cells.
 func (f *finder) takeBatch(ctx context.Context, cells []cellDistance) error {
@@ -294,7 +305,8 @@ func (f *finder) takeBatch(ctx context.Context, cells []cellDistance) error {
 		numbers[i], away[c.cell] = c.cell, c.distance
 	}
 	var batch []candidate
-	err := f.each(ctx, findInCells, append([]any{list(numbers)}, f.args...), func(scan scanner) error {
+	f.params["cells"] = list(numbers)
+	err := f.each(ctx, findInCells, f.params.Args(), func(scan scanner) error {
 		var c candidate
 		err := scan(&c.cell, &c.week, &c.tie, &c.room)
 		c.distance = away[c.cell]
@@ -315,23 +327,23 @@ func (f *finder) takeBatch(ctx context.Context, cells []cellDistance) error {
 }
 
 const (
-	findInCell = `SELECT s.cell, s.week, s.tie, s.room FROM spot s WHERE s.cell = ?1 AND (s.week, s.tie, s.room) > (?15, ?16, ?17) AND ` + spotMatches +
-		` ORDER BY s.week, s.tie, s.room LIMIT ?18`
-	findCheapest = `SELECT s.cell, s.week, s.tie, s.room FROM spot s INDEXED BY spot_week WHERE ?1 = 0 AND (s.week, s.tie, s.room) > (?15, ?16, ?17) AND ` +
-		spotMatches + ` ORDER BY s.week, s.tie, s.room LIMIT ?18`
+	nextByRent = "(s.week, s.tie, s.room) > (:lastWeek, :lastTie, :lastRoom) AND " + spotMatches + " ORDER BY s.week, s.tie, s.room LIMIT :wanted"
+
+	findInCell   = "SELECT s.cell, s.week, s.tie, s.room FROM spot s WHERE s.cell = :cell AND " + nextByRent
+	findCheapest = "SELECT s.cell, s.week, s.tie, s.room FROM spot s INDEXED BY spot_week WHERE " + nextByRent
 )
 
 // cheapest finds the cheapest rooms anywhere. If only a few can match, it reads them all.
 func (f *finder) cheapest(ctx context.Context) error {
 	var rooms int
-	if _, err := one(ctx, f, "SELECT ifnull(sum(rooms), 0) FROM cell WHERE "+cellMatches, f.cells, &rooms); err != nil {
+	if _, err := one(ctx, f, "SELECT ifnull(sum(rooms), 0) FROM cell WHERE "+cellMatches, f.params.Args(), &rooms); err != nil {
 		return err
 	}
 	if rooms > fewRooms {
 		return f.takeInOrder(ctx, findCheapest, 0, -1)
 	}
 	var cells []cellDistance
-	if err := f.eachCell(ctx, "", nil, func(at core.Cell, rooms int) {
+	if err := f.eachCell(ctx, "", func(at core.Cell, rooms int) {
 		cells = append(cells, cellDistance{spotCell(at), rooms, -1})
 	}); err != nil {
 		return err
@@ -344,9 +356,9 @@ func (f *finder) takeInOrder(ctx context.Context, query string, cell int64, dist
 	after := candidate{week: math.MinInt64}
 	for f.found < f.limit {
 		want := f.limit - f.found
-		args := append(append([]any{cell}, f.args...), after.week, after.tie, after.room, want)
+		maps.Copy(f.params, params{"cell": cell, "lastWeek": after.week, "lastTie": after.tie, "lastRoom": after.room, "wanted": want})
 		var batch []candidate
-		err := f.each(ctx, query, args, func(scan scanner) error {
+		err := f.each(ctx, query, f.params.Args(), func(scan scanner) error {
 			c := candidate{distance: distance}
 			err := scan(&c.cell, &c.week, &c.tie, &c.room)
 			batch = append(batch, c)

@@ -56,7 +56,7 @@ func (f *finder) readBackground(ctx context.Context) (err error) {
 		if f.party, err = bookings.ReadParty(v, f.search.For); err != nil {
 			return err
 		}
-		if _, err = one(ctx, f, "SELECT org FROM arrival WHERE arrival = "+numberOf, []any{f.search.For[0]}, &f.guestOrg); err != nil {
+		if _, err = one(ctx, f, "SELECT org FROM arrival WHERE arrival = record(?)", []any{f.search.For[0]}, &f.guestOrg); err != nil {
 			return err
 		}
 		if f.avoided, err = (safety.Guards{}).Avoided(v); err != nil {
@@ -66,7 +66,7 @@ func (f *finder) readBackground(ctx context.Context) (err error) {
 			CROSS JOIN booking b ON b.booking = p.booking CROSS JOIN room r ON r.room = b.room`, list(f.search.For))
 	}
 	if err == nil && f.search.Suggest {
-		f.args[guestsArg] = max(f.search.Guests, f.party.Needs.Heads(f.party.People), 1)
+		f.params["guests"] = max(f.search.Guests, f.party.Needs.Heads(f.party.People), 1)
 		requested, err = f.ids(ctx, `SELECT r.id FROM booking b CROSS JOIN room r ON r.room = b.room
 			WHERE b.state = {booking: requested} AND (b.deadline = 0 OR b.deadline >= ?)`, f.now)
 	}
@@ -121,11 +121,7 @@ func (a *asking) householdOf(host core.ID, text string, has core.Features) rooms
 	return notes
 }
 
-const findHits = `SELECT r.id, r.outcode, r.area, r.included, r.week, r.features, r.bathroom, r.bed, r.supply, r.host_org, ifnull(r.host, r.owner), r.pending, r.photo,
-	r.home, r.min_nights, r.max_nights, r.notice_days, t.value, max(r.guests, 1), r.commutes, r.adults, r.children,
-	(SELECT value FROM text WHERE entry = r.household_entry AND field = {field: household}),
-	(SELECT count(*) FROM booking b WHERE b.room = r.room AND b.starts < ?3 AND b.ends > ?4 AND b.state = {booking: requested} AND (b.deadline = 0 OR b.deadline >= ?2) AND b.lead <> ?5)
-	FROM json_each(?1) j CROSS JOIN room r ON r.room = j.value LEFT JOIN text t ON t.entry = r.text_entry AND t.field = {field: title}
+const findHits = `FROM json_each(:roomNumbers) j CROSS JOIN room r ON r.room = j.value LEFT JOIN text t ON t.entry = r.text_entry AND t.field = {field: title}
 	ORDER BY j.key`
 
 // addHits loads and checks candidates, and keeps those that the search wants.
@@ -137,14 +133,46 @@ func (f *finder) addHits(ctx context.Context, batch []candidate) error {
 	hits := make([]bookings.RoomHit, 0, len(roomNumbers))
 	places := make([]command.RoomPlace, 0, len(roomNumbers))
 	commutes := make([][]core.Commute, len(roomNumbers))
-	err := f.each(ctx, findHits, []any{list(roomNumbers), f.now, f.search.Dates.To, f.search.Dates.From, f.me.Person}, func(scan scanner) error {
-		var h bookings.RoomHit
-		var host, home core.ID
-		var in core.Included
-		var stated, notes string
-		err := scan(&h.Room, &h.Outcode, &h.Area, &in, &h.Week, &h.Features, &h.Bathroom, &h.Bed, &h.Supply, &h.HostOrg, &host, &h.Pending, &h.Photo,
-			&home, &h.MinNights, &h.MaxNights, &h.NoticeDays, &h.Title, &h.Sleeps, &stated, &h.Adults, &h.Children, &notes, &h.Asked)
-		if err == nil && stated != "" {
+	var row bookings.RoomHit
+	var host, home core.ID
+	var in core.Included
+	var stated, notes string
+	columns := []column{
+		{"r.id", &row.Room},
+		{"r.outcode", &row.Outcode},
+		{"r.area", &row.Area},
+		{"r.included", &in},
+		{"r.week", &row.Week},
+		{"r.features", &row.Features},
+		{"r.bathroom", &row.Bathroom},
+		{"r.bed", &row.Bed},
+		{"r.supply", &row.Supply},
+		{"r.host_org", &row.HostOrg},
+		{"ifnull(r.host, r.owner)", &host},
+		{"r.pending", &row.Pending},
+		{"r.photo", &row.Photo},
+		{"r.home", &home},
+		{"r.min_nights", &row.MinNights},
+		{"r.max_nights", &row.MaxNights},
+		{"r.notice_days", &row.NoticeDays},
+		{"t.value", &row.Title},
+		{"max(r.guests, 1)", &row.Sleeps},
+		{"r.commutes", &stated},
+		{"r.adults", &row.Adults},
+		{"r.children", &row.Children},
+		{"(SELECT value FROM text WHERE entry = r.household_entry AND field = {field: household})", &notes},
+		{`(SELECT count(*) FROM booking b WHERE b.room = r.room AND b.starts < :to AND b.ends > :from
+			AND b.state = {booking: requested} AND (b.deadline = 0 OR b.deadline >= :now) AND b.lead <> :me)`, &row.Asked},
+	}
+	err := eachRow(ctx, f, columns, findHits, params{
+		"roomNumbers": list(roomNumbers),
+		"now":         f.now,
+		"to":          f.search.Dates.To,
+		"from":        f.search.Dates.From,
+		"me":          f.me.Person,
+	}.Args(), func() (err error) {
+		h := row
+		if stated != "" {
 			err = json.Unmarshal([]byte(stated), &commutes[len(hits)])
 		}
 		h.Household = f.householdOf(host, notes, h.Features)

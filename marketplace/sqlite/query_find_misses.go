@@ -25,26 +25,32 @@ func (s *Store) RoomChoice(ctx context.Context, search bookings.RoomSearch) (cho
 	return choice, err
 }
 
-// findMisses gives each live room's terms, and the last run of taken nights that starts before the stay ends.
-const findMisses = `SELECT s.room, x.subject, s.cell, s.week, s.guests, s.min_nights, s.max_nights, b.starts, b.ends,
-	EXISTS (SELECT 1 FROM reopening u WHERE u.room = s.room AND u.starts < ?2 AND u.ends > ?1 AND u.until >= ?3)
-	FROM spot s CROSS JOIN aggregate x ON x.id = s.room LEFT JOIN busy b ON b.room = s.room
-		AND b.starts = (SELECT max(starts) FROM busy WHERE room = s.room AND starts < ?2)`
+// findMisses joins each live room to the last run of taken nights that starts before the stay ends.
+const findMisses = `FROM spot s CROSS JOIN aggregate x ON x.id = s.room LEFT JOIN busy b ON b.room = s.room
+		AND b.starts = (SELECT max(starts) FROM busy WHERE room = s.room AND starts < :to)`
 
 // misses follows results.
 func (f *finder) misses(ctx context.Context) (map[core.ID]bookings.RoomMiss, error) {
 	all, nights := map[core.ID]bookings.RoomMiss{}, f.search.Dates
 	p := bookings.Placement{Room: &core.Room{}, Party: f.party, Nights: nights}
 	terms := &p.Room.Facts
-	err := f.each(ctx, findMisses, []any{nights.From, nights.To, f.today}, func(scan scanner) error {
-		var row, cell int64
-		var id core.ID
-		var miss bookings.RoomMiss
-		var reopening bool
-		err := scan(&row, &id, &cell, &miss.Week, &terms.Guests, &terms.MinNights, &terms.MaxNights, &miss.Taken.From, &miss.Taken.To, &reopening)
-		if err != nil {
-			return err
-		}
+	var row, cell int64
+	var id core.ID
+	var miss bookings.RoomMiss
+	var reopening bool
+	columns := []column{
+		{"s.room", &row},
+		{"x.subject", &id},
+		{"s.cell", &cell},
+		{"s.week", &miss.Week},
+		{"s.guests", &terms.Guests},
+		{"s.min_nights", &terms.MinNights},
+		{"s.max_nights", &terms.MaxNights},
+		{"b.starts", &miss.Taken.From},
+		{"b.ends", &miss.Taken.To},
+		{"EXISTS (SELECT 1 FROM reopening u WHERE u.room = s.room AND u.starts < :to AND u.ends > :from AND u.until >= :today)", &reopening},
+	}
+	err := eachRow(ctx, f, columns, findMisses, params{"from": nights.From, "to": nights.To, "today": f.today}.Args(), func() error {
 		miss.MinNights, miss.MaxNights = terms.MinNights, terms.MaxNights
 		miss.KM = rooms.DistanceKM(cellOfSpot(cell), f.search.Lat, f.search.Lon)
 		miss.Findings = p.Check(rooms.FamilyTooLarge|rooms.TooShort|rooms.TooLong) | f.checked[row]

@@ -58,10 +58,10 @@ func (a *asking) readOutdatedHelp(ctx context.Context, rows *today.Rows) (err er
 	}
 	rows.OutdatedHelp, err = collect(ctx, a, `SELECT p.id, p.arrival, o.volunteer, p.guest_org, o.kind, p.at, n.at, n.closed
 		FROM arrival n CROSS JOIN pairing p ON p.arrival = n.id CROSS JOIN offer o ON o.offer = p.offer
-		WHERE n.at > ?2 AND (p.state = {pairing: accepted} OR p.state = {pairing: asked} AND p.deadline >= ?1)
+		WHERE n.at > :since AND (p.state = {pairing: accepted} OR p.state = {pairing: asked} AND p.deadline >= :now)
 			AND o.kind <> {help: pickup} AND NOT o.volunteer_left
-			AND (p.at = 0 OR p.at > ?1) AND (n.closed OR p.at > 0 AND p.at < n.at AND o.kind <> ?3)`,
-		[]any{a.now, a.now - today.NewsDays*day, core.OfferKit}, func(h *today.OutdatedHelp) []any {
+			AND (p.at = 0 OR p.at > :now) AND (n.closed OR p.at > 0 AND p.at < n.at AND o.kind <> :offerKit)`,
+		params{"now": a.now, "since": a.now - today.NewsDays*day, "offerKit": core.OfferKit}.Args(), func(h *today.OutdatedHelp) []any {
 			return []any{&h.Pairing, &h.Arrival, &h.Volunteer, &h.Org, &h.Kind, &h.At, &h.Lands, &h.Closed}
 		})
 	rows.OutdatedHelp = slices.DeleteFunc(rows.OutdatedHelp, func(h today.OutdatedHelp) bool {

@@ -10,12 +10,26 @@ import (
 )
 
 // A colleague who is mentored need not have an arrival.
-const helpPairings = `SELECT o.kind, o.volunteer, o.org, p.arrival, p.guest_org, p.state, p.at, p.answered_at, p.finished_on,
-	coalesce((SELECT min(happened) FROM contact c WHERE c.pairing = p.pairing AND c.how != ?), 0),
-	coalesce(v.staff_group, ''), coalesce(v.site, '')
-	FROM pairing p JOIN offer o ON o.offer = p.offer
+const helpPairings = `FROM pairing p JOIN offer o ON o.offer = p.offer
 	LEFT JOIN aggregate g ON g.subject = p.arrival LEFT JOIN arrival v ON v.arrival = g.id
 	WHERE p.answered_at != 0 ORDER BY p.id`
+
+func givenHelpColumns(p *nights.HelpPairing, workplace *string) []column {
+	return []column{
+		{"o.kind", &p.Kind},
+		{"o.volunteer", &p.Volunteer},
+		{"o.org", &p.HostOrg},
+		{"p.arrival", &p.Guest},
+		{"p.guest_org", &p.GuestOrg},
+		{"p.state", &p.State},
+		{"p.at", &p.At},
+		{"p.answered_at", &p.AnsweredAt},
+		{"p.finished_on", &p.FinishedOn},
+		{"coalesce((SELECT min(happened) FROM contact c WHERE c.pairing = p.pairing AND c.how != ?), 0)", &p.FirstContact},
+		{"coalesce(v.staff_group, '')", &p.Group},
+		{"coalesce(v.site, '')", workplace},
+	}
+}
 
 // HelpPairings implements [nights.HelpSource].
 func (s *Store) HelpPairings(ctx context.Context, follow bool) (all []nights.HelpPairing, err error) {
@@ -29,13 +43,10 @@ func (s *Store) HelpPairings(ctx context.Context, follow bool) (all []nights.Hel
 			return err
 		}
 		numbered := map[core.ID]core.ID{}
-		return a.each(ctx, helpPairings, []any{core.ContactMissed}, func(scan scanner) error {
-			var p nights.HelpPairing
-			var workplace string
-			if err := scan(&p.Kind, &p.Volunteer, &p.HostOrg, &p.Guest, &p.GuestOrg, &p.State, &p.At, &p.AnsweredAt,
-				&p.FinishedOn, &p.FirstContact, &p.Group, &workplace); err != nil {
-				return err
-			}
+		var row nights.HelpPairing
+		var workplace string
+		return eachRow(ctx, a, givenHelpColumns(&row, &workplace), helpPairings, []any{core.ContactMissed}, func() error {
+			p := row
 			p.Volunteer = merges.Kept(p.Volunteer)
 			if site, ok := ref.Workplace(workplace); ok {
 				mapped, _ := ref.MappedArea(site.Postcode)

@@ -53,7 +53,7 @@ func (s *Store) OfferDetail(ctx context.Context, id core.ID) (volunteers.OfferDe
 			return err
 		}
 		var w where
-		w.and("o.offer = "+numberOf, id)
+		w.and("o.offer = record(?)", id)
 		rows, err := a.offers(ctx, w, 0, 1, 0)
 		if err != nil {
 			return err
@@ -93,7 +93,7 @@ func (a *asking) whereOffers(ctx context.Context, f volunteers.OfferFilter) (whe
 		if err != nil {
 			return w, err
 		}
-		w.and("o.volunteer IN (SELECT unhex(value) FROM json_each(?))", records)
+		w.and("o.volunteer IN ids(?)", records)
 	}
 	if f.Language != "" {
 		w.and("instr(o.languages, ?) > 0", joinCodes([]string{f.Language}))
@@ -120,23 +120,38 @@ func weekdayBit(d core.Date) core.Weekdays {
 }
 
 func (a *asking) offers(ctx context.Context, w where, on core.Date, limit, offset int) ([]volunteers.OfferRow, error) {
-	query := `SELECT o.id, o.kind, o.volunteer, o.org, o.languages, o.outcodes, o.airports, o.days, o.capacity, o.starts, o.until, o.taken, ` + offerStateAt +
-		`, t.value, n.value FROM offer o LEFT JOIN text t ON t.entry = o.text_entry AND t.field = {field: title} LEFT JOIN text n ON n.entry = o.note_entry AND n.field = {field: offers}` +
-		w.String() + " ORDER BY o.kind, o.id LIMIT ? OFFSET ?"
+	var row volunteers.OfferRow
+	var languages, outcodes, airports string
+	columns := []column{
+		{"o.id", &row.Offer},
+		{"o.kind", &row.Facts.Kind},
+		{"o.volunteer", &row.Facts.Volunteer},
+		{"o.org", &row.Facts.Org},
+		{"o.languages", &languages},
+		{"o.outcodes", &outcodes},
+		{"o.airports", &airports},
+		{"o.days", &row.Facts.Days},
+		{"o.capacity", &row.Facts.Capacity},
+		{"o.starts", &row.Facts.From},
+		{"o.until", &row.Facts.Until},
+		{"o.taken", &row.Taken},
+		{offerStateAt, &row.State},
+		{"t.value", &row.Title},
+		{"n.value", &row.Note},
+	}
+	from := `FROM offer o LEFT JOIN text t ON t.entry = o.text_entry AND t.field = {field: title}
+		LEFT JOIN text n ON n.entry = o.note_entry AND n.field = {field: offers}` + w.String() + " ORDER BY o.kind, o.id LIMIT ? OFFSET ?"
 	args := append([]any{a.today, max(a.today, on), a.today}, w.args...)
 	rows := []volunteers.OfferRow{}
-	err := a.each(ctx, query, append(args, limit, offset), func(scan scanner) error {
-		var r volunteers.OfferRow
-		var languages, outcodes, airports string
+	err := eachRow(ctx, a, columns, from, append(args, limit, offset), func() error {
+		r := row
 		f := &r.Facts
-		err := scan(&r.Offer, &f.Kind, &f.Volunteer, &f.Org, &languages, &outcodes, &airports, &f.Days, &f.Capacity, &f.From, &f.Until, &r.Taken,
-			&r.State, &r.Title, &r.Note)
 		f.Languages, f.Outcodes, f.Airports = splitCodes(languages), splitCodes(outcodes), splitCodes(airports)
 		if r.Title == "" {
 			r.Title = f.Kind.Label()
 		}
 		rows = append(rows, r)
-		return err
+		return nil
 	})
 	for i := range rows {
 		if err != nil {
@@ -169,7 +184,7 @@ func (a *asking) freeFinishedPlaces(ctx context.Context, r *volunteers.OfferRow)
 	if !ends || r.Taken == 0 {
 		return nil
 	}
-	old, err := one(ctx, a, "SELECT 1 FROM pairing WHERE offer = "+numberOf+" AND state = {pairing: accepted} AND asked_at < ?",
+	old, err := one(ctx, a, "SELECT 1 FROM pairing WHERE offer = record(?) AND state = {pairing: accepted} AND asked_at < ?",
 		[]any{r.Offer, startOf(a.today + 1 - volunteers.BuddyDays)}, nil)
 	if !old {
 		return err

@@ -28,11 +28,11 @@ func (a *asking) readOutings(ctx context.Context, rows *today.Rows) error {
 			p.state <> {pairing: accepted} OR o.volunteer_left
 		FROM pairing p CROSS JOIN offer o ON o.offer = p.offer CROSS JOIN aggregate g ON g.subject = p.arrival
 			LEFT JOIN arrival v ON v.arrival = g.id
-		WHERE p.at > ?1 AND o.kind <> ?3 AND ifnull(v.org, p.guest_org) IN `+myTrusts+`
+		WHERE p.at > :now AND o.kind <> :offerPickup AND ifnull(v.org, p.guest_org) IN list(:trusts)
 			AND (v.closed = 0 OR p.arrival IN (SELECT id FROM colleague))
 			AND p.id = (SELECT id FROM pairing WHERE arrival = p.arrival AND offer = p.offer AND (`+wasAgreed+` OR finished_on > 0)
 				ORDER BY state = {pairing: accepted} DESC, asked_at DESC, id LIMIT 1) AND p.finished_on = 0
-		ORDER BY p.at, p.id`, []any{a.now, list(a.affairs(ctx).Orgs), core.OfferPickup}, func(g *agreed) []any {
+		ORDER BY p.at, p.id`, params{"now": a.now, "trusts": list(a.affairs(ctx).Orgs), "offerPickup": core.OfferPickup}.Args(), func(g *agreed) []any {
 		return []any{&g.Pairing, &g.Arrival, &g.Of, &g.Volunteer, &g.kind, &g.At, &g.lands, &g.Org, &g.Off}
 	})
 	for _, g := range all {

@@ -28,7 +28,7 @@ func (a *asking) fillOpenPairing(ctx context.Context, r *volunteers.PairingRow) 
 	var asked, answered, lands core.Instant
 	var hours int
 	_, err := one(ctx, a, `SELECT p.asked_at, p.answered_at, p.consent_at > 0 AND p.state = {pairing: asked}, `+turnHours+`,
-			(SELECT at FROM arrival WHERE arrival = `+numberOf+`) FROM pairing p CROSS JOIN offer o ON o.offer = p.offer WHERE p.id = ?`,
+			(SELECT at FROM arrival WHERE arrival = record(?)) FROM pairing p CROSS JOIN offer o ON o.offer = p.offer WHERE p.id = ?`,
 		[]any{r.Arrival, r.Pairing}, &asked, &answered, &r.Consented, &hours, &lands)
 	if err != nil {
 		return err
@@ -79,7 +79,7 @@ func (a *asking) fillJobAndLead(ctx context.Context, r *volunteers.PairingRow) e
 	var org, site, group string
 	var named, asked core.ID
 	found, err := one(ctx, a, `SELECT a.org, a.site, a.staff_group, coalesce(a.lead, p.lead), p.lead FROM pairing p, arrival a
-		WHERE p.id = ? AND a.arrival = `+numberOf, []any{r.Pairing, r.Arrival}, &org, &site, &group, &named, &asked)
+		WHERE p.id = ? AND a.arrival = record(?)`, []any{r.Pairing, r.Arrival}, &org, &site, &group, &named, &asked)
 	if err != nil || !found {
 		return err
 	}
@@ -246,10 +246,17 @@ func (a *asking) readWorkload(ctx context.Context, rows *today.Rows) error {
 	}
 	if err == nil {
 		const silentDays = 365
-		rows.SilentOffers, err = collect(ctx, a, `SELECT id, kind, volunteer, lapses - ?4 FROM offer
-			WHERE state = {offer: open} AND (until = 0 OR until >= max(lapses, ?3)) AND volunteer_left = 0
-			AND (volunteer = ?6 AND lapses <= ?3 + ?7 OR org IN `+myTrusts+` AND lapses - ?4 <= ?3 - ?5)`,
-			a.withAffairs(ctx, a.today, core.OfferLasts+1, silentDays, a.me.Person, today.ReconfirmDays),
+		rows.SilentOffers, err = collect(ctx, a, `SELECT id, kind, volunteer, lapses - :lasts FROM offer
+			WHERE state = {offer: open} AND (until = 0 OR until >= max(lapses, :today)) AND volunteer_left = 0
+			AND (volunteer = :me AND lapses <= :today + :reconfirmDays OR org IN list(:trusts) AND lapses - :lasts <= :today - :silentDays)`,
+			params{
+				"trusts":        list(a.affairs(ctx).Orgs),
+				"today":         a.today,
+				"lasts":         core.OfferLasts + 1,
+				"silentDays":    silentDays,
+				"me":            a.me.Person,
+				"reconfirmDays": today.ReconfirmDays,
+			}.Args(),
 			func(o *today.SilentOffer) []any { return []any{&o.ID, &o.Kind, &o.Volunteer, &o.Heard} })
 	}
 	return err
@@ -272,12 +279,12 @@ func (a *asking) wherePairings(ctx context.Context, f volunteers.PairingFilter) 
 		var all []where
 		if !a.me.Person.IsZero() {
 			var mine where
-			mine.and("(o.volunteer IN (SELECT unhex(value) FROM json_each(?)) OR p.lead = ?)", list(a.affairs(ctx).People), a.me.Person)
+			mine.and("(o.volunteer IN ids(?) OR p.lead = ?)", list(a.affairs(ctx).People), a.me.Person)
 			all = append(all, mine)
 		}
 		if orgs := a.myOrgs(); len(orgs) > 0 {
 			var org where
-			org.and("p.guest_org IN (SELECT value FROM json_each(?))", list(orgs))
+			org.and("p.guest_org IN list(?)", list(orgs))
 			all = append(all, org)
 		}
 		w.either(all...)
@@ -286,7 +293,7 @@ func (a *asking) wherePairings(ctx context.Context, f volunteers.PairingFilter) 
 		w.and("p.arrival = ?", f.Arrival)
 	}
 	if !f.Offer.IsZero() {
-		w.and("o.offer = "+numberOf, f.Offer)
+		w.and("o.offer = record(?)", f.Offer)
 	}
 	if f.IDPrefix != "" {
 		w.and("instr(hex(p.id), upper(?)) = 1", f.IDPrefix)
@@ -313,14 +320,27 @@ func (a *asking) pairings(ctx context.Context, f volunteers.PairingFilter) ([]vo
 	}
 	rows := []volunteers.PairingRow{}
 	var more []hidden
-	err := a.each(ctx, "SELECT p.pairing, p.id, o.id, o.kind, o.volunteer, o.org, p.arrival, p.guest_org, "+pairingStateAt+`, p.reason, p.at, p.deadline, p.asked_entry
-		FROM pairing p JOIN offer o ON o.offer = p.offer`+w.String()+" ORDER BY p.asked_at DESC, p.id LIMIT ?",
-		append(append([]any{a.now}, w.args...), limit), func(scan scanner) error {
-			var r volunteers.PairingRow
-			var h hidden
-			err := scan(&h.pairing, &r.Pairing, &r.Offer, &r.Kind, &h.volunteer, &h.org, &r.Arrival, &h.guestOrg, &r.State, &r.Reason, &r.At, &r.Deadline, &h.asked)
+	var r volunteers.PairingRow
+	var h hidden
+	columns := []column{
+		{"p.pairing", &h.pairing},
+		{"p.id", &r.Pairing},
+		{"o.id", &r.Offer},
+		{"o.kind", &r.Kind},
+		{"o.volunteer", &h.volunteer},
+		{"o.org", &h.org},
+		{"p.arrival", &r.Arrival},
+		{"p.guest_org", &h.guestOrg},
+		{pairingStateAt, &r.State},
+		{"p.reason", &r.Reason},
+		{"p.at", &r.At},
+		{"p.deadline", &r.Deadline},
+		{"p.asked_entry", &h.asked},
+	}
+	err := eachRow(ctx, a, columns, "FROM pairing p JOIN offer o ON o.offer = p.offer"+w.String()+" ORDER BY p.asked_at DESC, p.id LIMIT ?",
+		append(append([]any{a.now}, w.args...), limit), func() error {
 			rows, more = append(rows, r), append(more, h)
-			return err
+			return nil
 		})
 	for i := range rows {
 		if err != nil {
@@ -374,7 +394,7 @@ func (a *asking) fillMeeting(ctx context.Context, r *volunteers.PairingRow, aske
 		return err
 	}
 	var last int64
-	if _, err := one(ctx, a, "SELECT last_entry, airport FROM arrival WHERE arrival = "+numberOf, []any{r.Arrival}, &last, &r.Airport); err != nil {
+	if _, err := one(ctx, a, "SELECT last_entry, airport FROM arrival WHERE arrival = record(?)", []any{r.Arrival}, &last, &r.Airport); err != nil {
 		return err
 	}
 	if r.Lands, err = a.missedLanding(ctx, r); err != nil {

@@ -68,13 +68,13 @@ func (a *asking) freeTonight(ctx context.Context) (int, error) {
 	if _, err := one(ctx, a, "SELECT count(*) FROM spot WHERE lapses > ?", []any{a.today}, &live); err != nil {
 		return 0, err
 	}
-	_, err = one(ctx, a, `SELECT count(*) FROM (SELECT room FROM block WHERE ends > ?1 AND starts <= ?1
-		UNION SELECT room FROM booking WHERE held_to > 0 AND held_to > ?1 AND held_from <= ?1
+	_, err = one(ctx, a, `SELECT count(*) FROM (SELECT room FROM block WHERE ends > :today AND starts <= :today
+		UNION SELECT room FROM booking WHERE held_to > 0 AND held_to > :today AND held_from <= :today
 		UNION SELECT r.room FROM `+roomsOverCap+`
-			WHERE c.cap = ?3 AND r.state = {room: live}
-		UNION SELECT value FROM json_each(?2)) x CROSS JOIN room r ON r.room = x.room
-		WHERE r.state = {room: live} AND r.host_left = 0 AND r.lapses > ?1`,
-		[]any{a.today, list(slices.Collect(maps.Keys(stopped))), policy}, &taken)
+			WHERE c.cap = :policy AND r.state = {room: live}
+		UNION SELECT value FROM json_each(:stopped)) x CROSS JOIN room r ON r.room = x.room
+		WHERE r.state = {room: live} AND r.host_left = 0 AND r.lapses > :today`,
+		params{"today": a.today, "stopped": list(slices.Collect(maps.Keys(stopped))), "policy": policy}.Args(), &taken)
 	return live - taken, err
 }
 

@@ -109,13 +109,21 @@ func (a *asking) bedsGiven(ctx context.Context, stopped map[int64]bool, ids []co
 	all := make(map[core.ID][]arrivals.JourneyBed, len(ids))
 	var bed arrivals.JourneyBed
 	var room int64
-	err := eachPlannedBed(ctx, a, `SELECT j.key, `+plannedBedColumns+`, r.supply = ?2, b.rtr_on > 0, b.way_in_at, r.home IS NULL, r.room,
-			r.outcode, b.rent_at, r.home, r.safety_dated = 0
-		FROM json_each(?1) j CROSS JOIN booking_person p ON p.arrival = unhex(j.value) `+plannedBedJoins+` ORDER BY b.id`,
-		[]any{list(ids), core.SupplyHome}, func(i int, planned command.PlannedBed) {
-			bed.PlannedBed, bed.Stopped = planned, stopped[room] && planned.LeftOn.IsZero()
-			all[ids[i]] = append(all[ids[i]], bed)
-		}, &bed.InHome, &bed.RightToRent, &bed.WayInAt, &bed.NoAddress, &room, &bed.Outcode, &bed.RentChanged, &bed.Home, &bed.Undated)
+	more := []column{
+		{"r.supply = {supply: home}", &bed.InHome},
+		{"b.rtr_on > 0", &bed.RightToRent},
+		{"b.way_in_at", &bed.WayInAt},
+		{"r.home IS NULL", &bed.NoAddress},
+		{"r.room", &room},
+		{"r.outcode", &bed.Outcode},
+		{"b.rent_at", &bed.RentChanged},
+		{"r.home", &bed.Home},
+		{"r.safety_dated = 0", &bed.Undated},
+	}
+	err := eachPlannedBed(ctx, a, ids, "ORDER BY b.id", func(i int, planned command.PlannedBed) {
+		bed.PlannedBed, bed.Stopped = planned, stopped[room] && planned.LeftOn.IsZero()
+		all[ids[i]] = append(all[ids[i]], bed)
+	}, more...)
 	for _, beds := range all {
 		for i := 0; i < len(beds) && err == nil; i++ {
 			if b := &beds[i]; b.Stopped && !b.ArrivedOn.IsZero() {
@@ -129,24 +137,35 @@ func (a *asking) bedsGiven(ctx context.Context, stopped map[int64]bool, ids []co
 // journeyPairings returns the pairings of each arrival, ordered by id.
 func (a *asking) journeyPairings(ctx context.Context, ids ...core.ID) (map[core.ID][]arrivals.JourneyPairing, error) {
 	const contacts = "FROM contact c WHERE c.pairing = p.pairing"
-	const heard = "(SELECT ifnull(max(happened), 0) " + contacts + " AND how <> ?2)"
+	const heard = "(SELECT ifnull(max(happened), 0) " + contacts + " AND how <> :contactMissed)"
 	type row struct {
 		arrivals.JourneyPairing
 		guest int
 		title string
 	}
-	rows, err := collect(ctx, a, `SELECT j.key, p.id, p.state, p.deadline, p.at, p.asked_at, p.answered_at, p.noted_at, p.ended_by,
-			o.volunteer_left, o.volunteer, o.kind, `+heard+`,
-			(SELECT count(DISTINCT happened) `+contacts+` AND happened > `+heard+`), (SELECT ifnull(max(happened), 0) `+contacts+`),
-			iif(p.state = {pairing: accepted}, 0, max(p.stopped_at, p.called_off)),
-			iif(o.kind IN ({help: mentor, coach}), (SELECT value FROM text WHERE entry = o.text_entry AND field = {field: title}), '')
-		FROM json_each(?1) j CROSS JOIN pairing p ON p.arrival = unhex(j.value) CROSS JOIN offer o ON o.offer = p.offer ORDER BY p.id`,
-		[]any{list(ids), core.ContactMissed}, func(p *row) []any {
-			return []any{
-				&p.guest, &p.Pairing, &p.State, &p.Deadline, &p.At, &p.Asked, &p.Answered, &p.Noted, &p.By,
-				&p.Gone, &p.Volunteer, &p.Kind, &p.Heard, &p.Tried, &p.Logged, &p.Dropped, &p.title,
-			}
-		})
+	columns := func(p *row) []column {
+		return []column{
+			{"j.key", &p.guest},
+			{"p.id", &p.Pairing},
+			{"p.state", &p.State},
+			{"p.deadline", &p.Deadline},
+			{"p.at", &p.At},
+			{"p.asked_at", &p.Asked},
+			{"p.answered_at", &p.Answered},
+			{"p.noted_at", &p.Noted},
+			{"p.ended_by", &p.By},
+			{"o.volunteer_left", &p.Gone},
+			{"o.volunteer", &p.Volunteer},
+			{"o.kind", &p.Kind},
+			{heard, &p.Heard},
+			{"(SELECT count(DISTINCT happened) " + contacts + " AND happened > " + heard + ")", &p.Tried},
+			{"(SELECT ifnull(max(happened), 0) " + contacts + ")", &p.Logged},
+			{"iif(p.state = {pairing: accepted}, 0, max(p.stopped_at, p.called_off))", &p.Dropped},
+			{"iif(o.kind IN ({help: mentor, coach}), (SELECT value FROM text WHERE entry = o.text_entry AND field = {field: title}), '')", &p.title},
+		}
+	}
+	rows, err := collectRows(ctx, a, columns, `FROM json_each(:ids) j CROSS JOIN pairing p ON p.arrival = unhex(j.value) CROSS JOIN offer o ON o.offer = p.offer ORDER BY p.id`,
+		params{"ids": list(ids), "contactMissed": core.ContactMissed}.Args())
 	all := map[core.ID][]arrivals.JourneyPairing{}
 	for i := 0; i < len(rows) && err == nil; i++ {
 		p := &rows[i]
@@ -177,7 +196,7 @@ func (a *asking) newcomer(ctx context.Context, id core.ID) (string, error) {
 
 // pastoralCopy returns an arrival's sealed fields for its pastoral person; nil for anybody else.
 func (a *asking) pastoralCopy(ctx context.Context, id core.ID) (map[core.Field]string, error) {
-	if mine, err := one(ctx, a, "SELECT 1 FROM arrival WHERE arrival = "+numberOf+" AND pastoral = ?", []any{id, a.me.Person}, nil); !mine {
+	if mine, err := one(ctx, a, "SELECT 1 FROM arrival WHERE arrival = record(?) AND pastoral = ?", []any{id, a.me.Person}, nil); !mine {
 		return nil, err
 	}
 	arrival, err := trialView{ctx, a}.Arrival(id)

@@ -73,14 +73,14 @@ func (a *asking) noteLowerBill(ctx context.Context, b *arrivals.JourneyBed, gues
 func (a *asking) rebookings(ctx context.Context, stays []core.ID, since core.Instant) (map[core.ID]arrivals.BedNews, error) {
 	all := map[core.ID]arrivals.BedNews{}
 	return all, a.each(ctx, `SELECT b.id,
-			iif(b.corrected_at > ?1 OR b.news_at > ?1 AND b.arrived_on > 0 AND b.arrived_on <> b.starts, b.news_at, 0) AS corrected,
-			b.news_at > ?1 AND (SELECT count(*) FROM booking_person WHERE booking = b.booking) > 1 AS shared
-		FROM json_each(?3) j CROSS JOIN booking b ON b.id = unhex(j.value)
-		WHERE b.state IN ({booking: confirmed, arrived, cancelled}) AND b.ends > ?2
-			AND (shared OR corrected OR ?1 > 0 AND (max(b.confirmed_at, b.ended_at, b.rent_at) >= ?1
-				OR EXISTS (SELECT 1 FROM change c WHERE c.booking = b.booking AND c.state = {change: in_effect} AND c.deadline >= ?1)
-					AND EXISTS (SELECT 1 FROM entry WHERE aggregate = b.room AND (clock >> 16) / 1000 >= ?1)))`,
-		[]any{since, a.today, list(stays)}, func(scan scanner) error {
+			iif(b.corrected_at > :since OR b.news_at > :since AND b.arrived_on > 0 AND b.arrived_on <> b.starts, b.news_at, 0) AS corrected,
+			b.news_at > :since AND (SELECT count(*) FROM booking_person WHERE booking = b.booking) > 1 AS shared
+		FROM json_each(:stays) j CROSS JOIN booking b ON b.id = unhex(j.value)
+		WHERE b.state IN ({booking: confirmed, arrived, cancelled}) AND b.ends > :today
+			AND (shared OR corrected OR :since > 0 AND (max(b.confirmed_at, b.ended_at, b.rent_at) >= :since
+				OR EXISTS (SELECT 1 FROM change c WHERE c.booking = b.booking AND c.state = {change: in_effect} AND c.deadline >= :since)
+					AND EXISTS (SELECT 1 FROM entry WHERE aggregate = b.room AND instant(clock) >= :since)))`,
+		params{"since": since, "today": a.today, "stays": list(stays)}.Args(), func(scan scanner) error {
 			var id core.ID
 			var shared bool
 			var b *core.Booking
@@ -99,7 +99,7 @@ func (a *asking) rebookings(ctx context.Context, stays []core.ID, since core.Ins
 
 // staysWithNewTerms returns who pays for those of some bookings whose terms may have been set since their times.
 func (a *asking) staysWithNewTerms(ctx context.Context, since map[core.ID]core.Instant) (map[core.ID]payment.Stay, error) {
-	entries, err := entriesWhere(ctx, a.querier, "id IN (SELECT entry FROM statement WHERE kind IN (?, ?, ?)) AND (clock >> 16) / 1000 >= ?",
+	entries, err := entriesWhere(ctx, a.querier, "id IN (SELECT entry FROM statement WHERE kind IN (?, ?, ?)) AND instant(clock) >= ?",
 		core.PaymentDefaultSet{}.Kind(), core.GuestPayerSet{}.Kind(), core.PaymentSet{}.Kind(),
 		slices.Min(slices.Collect(maps.Values(since))))
 	var forAny core.Instant

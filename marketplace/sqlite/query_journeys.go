@@ -127,38 +127,66 @@ func (a *asking) travellers(ctx context.Context, scope journeyScope) ([]travelle
 	}
 	near := arrivals.RemindedDays(sets, a.today)
 	near.To = max(near.To, a.today+core.Date(max(scope.Within, guests.BedAhead))+2) // an early landing needs the night before
-	const (
-		inCare         = "iif(?3 <> '', a.org = ?3, ?15 OR a.org IN " + myTrusts + " OR ?4 IN (a.lead, a.pastoral))"
-		hasOngoingHelp = `EXISTS (SELECT 1 FROM pairing p CROSS JOIN offer o ON o.offer = p.offer
-			WHERE p.arrival = a.id AND p.state IN ({pairing: accepted, ended})
-				AND o.kind IN ({help: buddy, mentor, coach, dialect, family, exam, housing})
-				AND (p.state = {pairing: accepted} OR o.kind = {help: buddy} AND max(a.at, p.answered_at) > ?14))`
-		lostBuddy = `a.at >= ?14 AND EXISTS (SELECT 1 FROM pairing p CROSS JOIN offer o ON o.offer = p.offer
-			WHERE p.arrival = a.id AND max(p.stopped_at, p.called_off) > 0 AND o.kind = {help: buddy})`
-		hosted = `a.at < ?10 AND (a.arranged <> '' AND instr(char(10) || a.arranged, char(10) || {gap: bed} || ' ')
-			OR EXISTS (SELECT 1 FROM booking_person p CROSS JOIN booking b ON b.booking = p.booking
-			WHERE p.arrival = a.id AND (b.state = {booking: confirmed} OR b.arrived_on > 0) AND iif(b.left_on > 0, b.left_on, b.ends) > ?16))`
-		gap    = "SELECT 1 FROM gap WHERE arrival = a.arrival AND shown > ?8"
-		broken = "EXISTS (" + gap + " AND (cause <> {cause: none} OR kind NOT IN ({gap: bed, pickup})))"
-	)
-	// A stay may be ending, or have ended lately.
-	const moving = `((a.at < ?8 + 86400 OR a.nights = 0) AND a.at >= ?5 AND a.arranged <> '' AND a.at / 86400 + a.nights < ?13 + 2
-		OR a.id IN (SELECT p.arrival FROM booking b CROSS JOIN booking_person p ON p.booking = b.booking
-			WHERE b.state IN ({booking: confirmed, arrived, completed, ended_early}) AND b.ends >= ?11
-			AND coalesce(p.left_on, nullif(b.left_on, 0), b.ends) <= ?13))`
-	args := a.withAffairs(ctx, scope.Org, a.me.Person, startOf(a.today-guests.JourneyLasts), scope.everyOrg, scope.withGaps || scope.everyOrg,
-		a.now, startOf(near.From), startOf(near.To), near.From, today.NextShown, a.today+arrivals.MoveOnAhead,
-		startOf(a.today-volunteers.BuddyDays), scope.allInCare, callsFrom)
-	return a.travellersWhere(ctx, inCare, `
-		WHERE a.closed = 0 AND (?6 OR `+inCare+`) AND (a.at >= ?5 AND (a.begun OR a.at < ?8 AND `+hasOngoingHelp+` OR `+lostBuddy+` OR ?7 AND CASE
-			WHEN a.at >= ?10 THEN `+broken+` OR a.arrival IN (SELECT a.arrival FROM arrival a
-				WHERE a.at >= ?10 AND a.closed = 0 AND NOT a.begun AND `+inCare+` AND NOT `+broken+` ORDER BY a.at, a.id LIMIT ?12)
-			WHEN a.at < ?9 THEN a.arranged <> '' OR EXISTS (`+gap+`)
-				OR EXISTS (SELECT 1 FROM pairing WHERE arrival = a.id AND state = {pairing: accepted})
-				OR EXISTS (SELECT 1 FROM booking_person p CROSS JOIN booking b ON b.booking = p.booking
-					WHERE p.arrival = a.id AND max(b.ends, b.left_on) >= ?11)
-			ELSE 1 END OR `+hosted+`) OR `+moving+` OR a.airport = '' AND a.at > ?8 - 86400 AND a.at / 86400 < ?13)`, args)
+	return a.travellersWhere(ctx, isInCare, mayNeedAnything, params{
+		"me":           a.me.Person,
+		"trusts":       list(a.affairs(ctx).Orgs),
+		"trust":        scope.Org,
+		"allInCare":    scope.allInCare,
+		"everyTrust":   scope.everyOrg,
+		"withGaps":     scope.withGaps || scope.everyOrg,
+		"now":          a.now,
+		"landedSince":  startOf(a.today - guests.JourneyLasts),
+		"buddySince":   startOf(a.today - volunteers.BuddyDays),
+		"nearFirstDay": near.From,
+		"nearFrom":     startOf(near.From),
+		"nearUntil":    startOf(near.To),
+		"moveOnBy":     a.today + arrivals.MoveOnAhead,
+		"callsFrom":    callsFrom,
+		"nextShown":    today.NextShown,
+	}.Args())
 }
+
+// These narrow the arrivals a to those who may need anything. Their journeys then decide.
+const (
+	mayNeedAnything = ` WHERE a.closed = 0 AND (:everyTrust OR ` + isInCare + `)
+		AND (a.at >= :landedSince AND (a.begun OR ` + hasOngoingHelp + ` OR ` + hasLostBuddy + ` OR :withGaps AND ` + mayHaveGaps + ` OR ` + isHosted + `)
+			OR ` + mayBeMovingOn + ` OR ` + startsWorkSoon + `)`
+
+	isInCare = "iif(:trust <> '', a.org = :trust, :allInCare OR a.org IN list(:trusts) OR :me IN (a.lead, a.pastoral))"
+
+	hasOngoingHelp = `a.at < :now AND EXISTS (SELECT 1 FROM pairing p CROSS JOIN offer o ON o.offer = p.offer
+		WHERE p.arrival = a.id AND p.state IN ({pairing: accepted, ended})
+			AND o.kind IN ({help: buddy, mentor, coach, dialect, family, exam, housing})
+			AND (p.state = {pairing: accepted} OR o.kind = {help: buddy} AND max(a.at, p.answered_at) > :buddySince))`
+
+	hasLostBuddy = `a.at >= :buddySince AND EXISTS (SELECT 1 FROM pairing p CROSS JOIN offer o ON o.offer = p.offer
+		WHERE p.arrival = a.id AND max(p.stopped_at, p.called_off) > 0 AND o.kind = {help: buddy})`
+
+	mayHaveGaps = `CASE
+		WHEN a.at >= :nearUntil THEN ` + hasBrokenPlan + ` OR a.arrival IN (SELECT a.arrival FROM arrival a
+			WHERE a.at >= :nearUntil AND a.closed = 0 AND NOT a.begun AND ` + isInCare + ` AND NOT ` + hasBrokenPlan + `
+			ORDER BY a.at, a.id LIMIT :nextShown)
+		WHEN a.at < :nearFrom THEN a.arranged <> '' OR EXISTS (` + gapsAhead + `)
+			OR EXISTS (SELECT 1 FROM pairing WHERE arrival = a.id AND state = {pairing: accepted})
+			OR EXISTS (SELECT 1 FROM booking_person p CROSS JOIN booking b ON b.booking = p.booking
+				WHERE p.arrival = a.id AND max(b.ends, b.left_on) >= :nearFirstDay)
+		ELSE 1 END`
+	gapsAhead     = "SELECT 1 FROM gap WHERE arrival = a.arrival AND shown > :now"
+	hasBrokenPlan = "EXISTS (" + gapsAhead + " AND (cause <> {cause: none} OR kind NOT IN ({gap: bed, pickup})))"
+
+	isHosted = `a.at < :nearUntil AND (a.arranged <> '' AND instr(char(10) || a.arranged, char(10) || {gap: bed} || ' ')
+		OR EXISTS (SELECT 1 FROM booking_person p CROSS JOIN booking b ON b.booking = p.booking WHERE p.arrival = a.id
+			AND (b.state = {booking: confirmed} OR b.arrived_on > 0) AND iif(b.left_on > 0, b.left_on, b.ends) > :callsFrom))`
+
+	// A stay may be ending, or have ended lately.
+	mayBeMovingOn = `((a.at < :now + 86400 OR a.nights = 0) AND a.at >= :landedSince AND a.arranged <> ''
+			AND a.at / 86400 + a.nights < :moveOnBy + 2
+		OR a.id IN (SELECT p.arrival FROM booking b CROSS JOIN booking_person p ON p.booking = b.booking
+			WHERE b.state IN ({booking: confirmed, arrived, completed, ended_early}) AND b.ends >= :nearFirstDay
+			AND coalesce(p.left_on, nullif(b.left_on, 0), b.ends) <= :moveOnBy))`
+
+	startsWorkSoon = "a.airport = '' AND a.at > :now - 86400 AND a.at / 86400 < :moveOnBy"
+)
 
 func (a *asking) travellersWhere(ctx context.Context, inCare, condition string, args []any) ([]traveller, error) {
 	all, err := collect(ctx, a, `SELECT a.arrival, a.id, g.revision, hex(g.state), `+inCare+`,

@@ -181,9 +181,9 @@ func (s *Store) KeptBy(ctx context.Context, device core.DeviceID) (kept amend.Ta
 }
 
 func (a *asking) keptBy(ctx context.Context, devices []core.DeviceID) (all []command.KeptRecords, err error) {
-	const kept = `keeper IN (SELECT unhex(value) FROM json_each(?1))`
-	err = a.each(ctx, `SELECT keeper, id, 1 FROM room WHERE state <> ?2 AND `+kept+` UNION ALL SELECT keeper, id, 0 FROM offer WHERE state <> ?3 AND `+kept+` ORDER BY 1, 2`,
-		[]any{list(devices), core.RoomRetired, core.OfferClosed}, func(scan scanner) error {
+	const kept = `keeper IN ids(:devices)`
+	err = a.each(ctx, `SELECT keeper, id, 1 FROM room WHERE state <> :roomRetired AND `+kept+` UNION ALL SELECT keeper, id, 0 FROM offer WHERE state <> :offerClosed AND `+kept+` ORDER BY 1, 2`,
+		params{"devices": list(devices), "roomRetired": core.RoomRetired, "offerClosed": core.OfferClosed}.Args(), func(scan scanner) error {
 			var keeper core.DeviceID
 			var id core.ID
 			var room bool
@@ -204,9 +204,9 @@ func (a *asking) keptBy(ctx context.Context, devices []core.DeviceID) (all []com
 func (a *asking) readWaitingMatches(ctx context.Context, rows *today.Rows) (err error) {
 	rows.WaitingMatches, err = collect(ctx, a, `SELECT p.id, p.arrival, p.consent_at, p.deadline
 		FROM pairing p CROSS JOIN offer o ON o.offer = p.offer
-		WHERE p.consent_at > 0 AND p.state = {pairing: asked} AND p.deadline >= ?1
-			AND (o.org IN `+myTrusts+` OR p.guest_org IN `+myTrusts+`)`,
-		[]any{a.now, list(a.affairs(ctx).Orgs)}, func(m *today.WaitingMatch) []any {
+		WHERE p.consent_at > 0 AND p.state = {pairing: asked} AND p.deadline >= :now
+			AND (o.org IN list(:trusts) OR p.guest_org IN list(:trusts))`,
+		params{"now": a.now, "trusts": list(a.affairs(ctx).Orgs)}.Args(), func(m *today.WaitingMatch) []any {
 			return []any{&m.ID, &m.Arrival, &m.Since, &m.Deadline}
 		})
 	return err

@@ -207,9 +207,9 @@ func (a *asking) activities(ctx context.Context) (map[core.DeviceID]activity, er
 		return nil, err
 	}
 	return all, a.each(ctx, `SELECT device, max(at), max(always_on) FROM (SELECT device, at, always_on FROM address
-		UNION ALL SELECT unhex(substr(key, length(?1) + 1)), min(value ->> '$.What.Heard', ?2), 0
-			FROM setting WHERE key BETWEEN ?1 AND ?1 || 'g' AND json_valid(value))
-		GROUP BY device`, []any{settingReceipt, a.now}, func(scan scanner) error {
+		UNION ALL SELECT unhex(substr(key, length(:settingReceipt) + 1)), min(value ->> '$.What.Heard', :now), 0
+			FROM setting WHERE key BETWEEN :settingReceipt AND :settingReceipt || 'g' AND json_valid(value))
+		GROUP BY device`, params{"settingReceipt": settingReceipt, "now": a.now}.Args(), func(scan scanner) error {
 		var id core.DeviceID
 		var contact core.Instant
 		var alwaysOn bool

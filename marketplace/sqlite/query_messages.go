@@ -14,8 +14,8 @@ import (
 )
 
 func (a *asking) readMessages(ctx context.Context, rows *today.Rows) (err error) {
-	rows.Messages, err = a.unreadMessages(ctx, "?1 IN (b.host, b.lead, v.lead) OR b.guest_org IN "+myTrusts+" OR b.host_org IN "+myTrusts,
-		a.me.Person, list(a.affairs(ctx).Orgs))
+	rows.Messages, err = a.unreadMessages(ctx, ":me IN (b.host, b.lead, v.lead) OR b.guest_org IN list(:trusts) OR b.host_org IN list(:trusts)",
+		params{"me": a.me.Person, "trusts": list(a.affairs(ctx).Orgs)})
 	return err
 }
 

@@ -281,7 +281,7 @@ func (a *asking) setAsideUncapped(ctx context.Context, s *nights.Stay) error {
 		return nil
 	}
 	var room core.RoomFacts
-	_, err := one(ctx, a, "SELECT supply, host FROM room WHERE room = "+numberOf, []any{s.Room}, &room.Supply, &room.Host)
+	_, err := one(ctx, a, "SELECT supply, host FROM room WHERE room = record(?)", []any{s.Room}, &room.Supply, &room.Host)
 	if room.OfOrganisation() {
 		s.SetAsideUncapped(a.sys, s.Imported.Included)
 	}

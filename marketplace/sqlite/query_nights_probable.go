@@ -30,7 +30,7 @@ func (a *asking) knownStays(ctx context.Context, bookings []core.ID) (map[core.I
 		guest core.ID
 	}
 	var shown where
-	shown.and("b.id IN (SELECT unhex(value) FROM json_each(?)) AND p.left_on IS NULL", list(bookings))
+	shown.and("b.id IN ids(?) AND p.left_on IS NULL", list(bookings))
 	a.onlyOwnBeds(&shown)
 	rows, err := collect(ctx, a, `SELECT b.id, r.id, ifnull(b.host, b.owner), b.guest_org, b.starts, b.ends, p.arrival
 		FROM booking b CROSS JOIN room r ON r.room = b.room CROSS JOIN booking_person p ON p.booking = b.booking`+
@@ -52,7 +52,7 @@ func (a *asking) knownStays(ctx context.Context, bookings []core.ID) (map[core.I
 		guests, staysOf[r.guest] = append(guests, r.guest), append(staysOf[r.guest], stays[r.Booking])
 	}
 	var people where
-	people.and("a.arrival IN (SELECT id FROM aggregate WHERE subject IN (SELECT unhex(value) FROM json_each(?)))", list(guests))
+	people.and("a.arrival IN (SELECT id FROM aggregate WHERE subject IN ids(?))", list(guests))
 	a.onlyOwnArrivals(&people)
 	journeys, err := a.journeysWhere(ctx, people)
 	for _, j := range journeys {
@@ -124,7 +124,7 @@ func (a *asking) readClosedGuests(ctx context.Context, rows *today.Rows) (err er
 	}
 	var closed where
 	closed.and("a.closed AND a.at >= ?", startOf(a.today-guests.JourneyLasts))
-	closed.and("(a.org IN (SELECT value FROM json_each(?)) OR ? IN (a.lead, a.pastoral))", list(a.affairs(ctx).Orgs), a.me.Person)
+	closed.and("(a.org IN list(?) OR ? IN (a.lead, a.pastoral))", list(a.affairs(ctx).Orgs), a.me.Person)
 	closed.and(`(a.begun AND a.joined_to IS NULL OR EXISTS (SELECT 1 FROM booking_person p CROSS JOIN booking b ON b.booking = p.booking
 		WHERE p.arrival = a.id AND p.left_on IS NULL AND b.state IN ({booking: confirmed, arrived}) AND b.ends > ?))`, rows.CallsFrom)
 	rows.ClosedGuests, err = a.journeysWhere(ctx, closed)

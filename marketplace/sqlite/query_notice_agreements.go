@@ -114,7 +114,7 @@ func (a *asking) replaceStoppedLeads(ctx context.Context, all []notice.Agreement
 		}
 		var named core.ID
 		var lead planLead
-		if _, err = one(ctx, a, "SELECT lead FROM arrival WHERE arrival = "+numberOf, []any{g.Arrival}, &named); err == nil {
+		if _, err = one(ctx, a, "SELECT lead FROM arrival WHERE arrival = record(?)", []any{g.Arrival}, &named); err == nil {
 			lead, err = a.leadOf(ctx, g.Person, g.Arrival, named, g.Lead, 0)
 		}
 		g.Lead, g.LeadPhone, g.LeadChanged = lead.person, "", 0
@@ -141,7 +141,7 @@ const (
 		iif(b.corrected_at > ?4, b.corrected_at, 0), b.reinstated_until >= ?3, ` + bookingClashed + `, b.arrived_on > 0,
 		` + earlyDeparture + ` AS departure, NOT ` + endedEarly + `,
 		ifnull(b.id = ?6 OR b.state <> {booking: confirmed} OR b.confirmed_at > ?4 OR max(v.lands_since, v.airport_since) > ?4
-			OR b.id IN (SELECT unhex(value) FROM json_each(?8)) OR b.people > 1 OR max(b.guests_at, b.news_at) > ?4 OR ` + hasNewChange + `
+			OR b.id IN ids(?8) OR b.people > 1 OR max(b.guests_at, b.news_at) > ?4 OR ` + hasNewChange + `
 			OR EXISTS (` + recentLeavers + ` AND (instr(e.body, b.lead) OR instr(e.body, b.arrival))), 0) AS news
 	FROM booking b CROSS JOIN room r ON r.room = b.room
 		LEFT JOIN aggregate g ON g.subject = b.arrival LEFT JOIN arrival v ON v.arrival = g.id
@@ -156,11 +156,11 @@ const (
 			AND (max(guests_at, corrected_at) > ?4 OR state = {booking: arrived} OR arrived_on = 0)
 		UNION ALL SELECT booking FROM booking b WHERE ?6 IS NULL AND news_at > 0 AND max(news_at / 86400, ends) >= ?10
 			AND ` + earlyDeparture + ` > 0
-		UNION ALL SELECT booking FROM booking WHERE ?6 IS NULL AND id IN (SELECT unhex(value) FROM json_each(?8))
+		UNION ALL SELECT booking FROM booking WHERE ?6 IS NULL AND id IN ids(?8)
 		UNION ALL SELECT k.booking FROM (` + recentLeavers + `) x CROSS JOIN booking k
 			WHERE ?6 IS NULL AND k.state = {booking: arrived} AND k.ends > ?5 AND (instr(x.body, k.lead) OR instr(x.body, k.arrival))
 		UNION ALL SELECT booking FROM change c WHERE ?6 IS NULL AND ` + changeIsNews + `)
-	AND (?7 OR b.guest_org IN ` + myTrusts + ` OR b.host_org IN ` + myTrusts + ` OR ?1 IN (b.lead, ifnull(b.host, b.owner))
+	AND (?7 OR b.guest_org IN list(?2) OR b.host_org IN list(?2) OR ?1 IN (b.lead, ifnull(b.host, b.owner))
 		OR departure > 0 AND EXISTS (SELECT 1 FROM person h WHERE h.id = ifnull(b.host, b.owner) AND h.roles & ?11))
 	AND (r.host_left = 0 OR b.state = {booking: cancelled})
 	AND (news OR departure > 0 OR (b.starts >= ?5 - 1 OR v.at >= ?3 - 86400) AND (r.supply = ?9 OR ifnull(b.host, b.owner) IS NOT NULL))
@@ -169,9 +169,9 @@ const (
 	// calledOffAt also counts help that ended with its colleague's removal. That is not withdrawn, so that reports count it.
 	// A day in summer starts an hour before its UTC date.
 	calledOffAt = `iif(p.state <> {pairing: ended} OR p.arrival IN (SELECT id FROM colleague), p.called_off,
-		(SELECT ifnull(max(e.clock >> 16) / 1000, p.called_off) FROM aggregate x CROSS JOIN entry e ON e.aggregate = x.id
+		(SELECT ifnull(max(instant(e.clock)), p.called_off) FROM aggregate x CROSS JOIN entry e ON e.aggregate = x.id
 			WHERE x.subject = p.arrival AND x.id NOT IN (SELECT arrival FROM arrival)
-				AND (e.clock >> 16) / 1000 - p.finished_on * 86400 BETWEEN -3600 AND 86400))`
+				AND instant(e.clock) - p.finished_on * 86400 BETWEEN -3600 AND 86400))`
 
 	agreementPairings = `SELECT p.id, p.arrival, p.lead, o.volunteer, o.org, p.guest_org, o.kind, p.at, p.state, p.deadline,
 		p.consent_at > 0, ` + calledOffAt + ` > 0, p.ended_by = {side: guest}, p.reason,
@@ -186,10 +186,10 @@ const (
 		UNION ALL SELECT q.pairing FROM arrival w CROSS JOIN pairing q ON q.arrival = w.id
 			WHERE ?6 IS NULL AND w.at > ?4 AND q.state = {pairing: accepted}
 		UNION ALL SELECT q.pairing FROM pairing q CROSS JOIN entry e ON e.id = q.asked_entry
-			WHERE ?6 IS NULL AND q.state = {pairing: accepted} AND q.at = 0 AND (e.clock >> 16) / 1000 > ?4
+			WHERE ?6 IS NULL AND q.state = {pairing: accepted} AND q.at = 0 AND instant(e.clock) > ?4
 		UNION ALL SELECT q.pairing FROM (` + recentLeavers + `) x CROSS JOIN pairing q
 			WHERE ?6 IS NULL AND q.state = {pairing: accepted} AND q.at = 0 AND (instr(x.body, q.lead) OR instr(x.body, q.arrival)))
-	AND (?7 OR p.guest_org IN ` + myTrusts + ` OR o.org IN ` + myTrusts + ` OR ?1 IN (p.lead, o.volunteer))
+	AND (?7 OR p.guest_org IN list(?2) OR o.org IN list(?2) OR ?1 IN (p.lead, o.volunteer))
 	AND (o.volunteer_left = 0 OR p.called_off > 0 AND p.at > ?3)
 	ORDER BY p.asked_at, p.id`
 )
@@ -377,12 +377,12 @@ func (a *asking) fillLandingNews(ctx context.Context, g *notice.Agreement) error
 	}
 	err = a.each(ctx, `SELECT t.value, v.id, v.at, v.airport, max(v.lands_since, v.airport_since) AS moved FROM (
 			SELECT p.arrival, b.room AS record, b.confirmed_at AS given FROM booking b CROSS JOIN booking_person p ON p.booking = b.booking
-				WHERE b.id = ?1 AND p.left_on IS NULL
-			UNION ALL SELECT arrival, offer, asked_at FROM pairing WHERE id = ?1
+				WHERE b.id = :id AND p.left_on IS NULL
+			UNION ALL SELECT arrival, offer, asked_at FROM pairing WHERE id = :id
 		) x CROSS JOIN aggregate g ON g.subject = x.arrival CROSS JOIN arrival v ON v.arrival = g.id
 			CROSS JOIN entry e ON e.aggregate = x.record CROSS JOIN text t ON t.entry = e.id
-		WHERE moved > 0 AND moved < x.given AND (e.clock >> 16) / 1000 = x.given AND t.field = ?2
-		ORDER BY moved, v.id`, []any{g.ID, guests.FieldLandings}, func(scan scanner) error {
+		WHERE moved > 0 AND moved < x.given AND instant(e.clock) = x.given AND t.field = :fieldLandings
+		ORDER BY moved, v.id`, params{"id": g.ID, "fieldLandings": guests.FieldLandings}.Args(), func(scan scanner) error {
 		var given string
 		var guest core.ID
 		var now core.ArrivalFacts
@@ -414,7 +414,7 @@ func (a *asking) orderEvents(ctx context.Context, g *notice.Agreement) error {
 		return err
 	}
 	var changed core.Clock
-	_, err = one(ctx, a, "SELECT e.clock FROM arrival v CROSS JOIN entry e ON e.id = v.last_entry WHERE v.arrival = "+numberOf,
+	_, err = one(ctx, a, "SELECT e.clock FROM arrival v CROSS JOIN entry e ON e.id = v.last_entry WHERE v.arrival = record(?)",
 		[]any{g.Arrival}, &changed)
 	if changed < first {
 		g.Moved = 0

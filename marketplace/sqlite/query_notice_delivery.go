@@ -125,10 +125,10 @@ func (a *asking) entriesOfNews(ctx context.Context, g *notice.Agreement, at core
 		kinds = []string{core.PaymentDefaultSet{}.Kind(), core.PaymentSet{}.Kind(), core.MemberLeft{}.Kind()}
 	}
 	return collect(ctx, a, `SELECT d.key, e.id - (d.id << 40) FROM entry e CROSS JOIN device d ON d.id = e.id >> 40
-		WHERE (e.clock >> 16) / 1000 = ?4 AND e.aggregate IN (SELECT room FROM booking WHERE id = ?1
-			UNION ALL SELECT offer FROM pairing WHERE id = ?1 UNION ALL SELECT id FROM aggregate WHERE subject = ?2
-			UNION ALL SELECT statement FROM statement WHERE kind IN (SELECT value FROM json_each(?3)))`,
-		[]any{g.ID, orNull(arrival), list(kinds), at}, func(r *core.Ref) []any { return []any{&r.Device, &r.Seq} })
+		WHERE instant(e.clock) = :at AND e.aggregate IN (SELECT room FROM booking WHERE id = :id
+			UNION ALL SELECT offer FROM pairing WHERE id = :id UNION ALL SELECT id FROM aggregate WHERE subject = :arrival
+			UNION ALL SELECT statement FROM statement WHERE kind IN list(:kinds))`,
+		params{"id": g.ID, "arrival": orNull(arrival), "kinds": list(kinds), "at": at}.Args(), func(r *core.Ref) []any { return []any{&r.Device, &r.Seq} })
 }
 
 // readDelivery must follow readSafety.
@@ -172,8 +172,8 @@ func (a *asking) readIdle(ctx context.Context, rows *today.Rows) error {
 		return nil
 	}
 	_, err := one(ctx, a, `SELECT NOT EXISTS (SELECT 1 FROM booking WHERE state = {booking: arrived})
-		AND NOT EXISTS (SELECT 1 FROM booking WHERE state = {booking: confirmed} AND starts <= ?1 + 7 AND ends >= ?1)
-		AND NOT EXISTS (SELECT 1 FROM arrival WHERE at >= ?2 AND at < ?3 AND closed = 0)`,
-		[]any{a.today, startOf(a.today), startOf(a.today + 8)}, &rows.Idle)
+		AND NOT EXISTS (SELECT 1 FROM booking WHERE state = {booking: confirmed} AND starts <= :today + 7 AND ends >= :today)
+		AND NOT EXISTS (SELECT 1 FROM arrival WHERE at >= :midnight AND at < :weekEnd AND closed = 0)`,
+		params{"today": a.today, "midnight": startOf(a.today), "weekEnd": startOf(a.today + 8)}.Args(), &rows.Idle)
 	return err
 }

@@ -94,8 +94,8 @@ func (a *asking) emails(ctx context.Context, began core.Instant) ([]notice.Email
 // contactEmails returns the emails about recent changes of contact details at the node's trust.
 func (a *asking) contactEmails(ctx context.Context, began core.Instant) (all []notice.Email, _ error) {
 	people, err := a.ids(ctx, `SELECT c.person FROM member_contact c CROSS JOIN person p ON p.id = c.person CROSS JOIN entry e ON e.id = c.entry
-		WHERE p.org IN `+myTrusts+` GROUP BY c.person HAVING count(*) > 2 AND (max(e.clock) >> 16) / 1000 >= ?1 ORDER BY 1`,
-		a.now-notice.NewsDays*day, list(a.orgCodes(a.me.Org))) // an address, its copy for the node, and a change
+		WHERE p.org IN list(:trusts) GROUP BY c.person HAVING count(*) > 2 AND (max(e.clock) >> 16) / 1000 >= :since ORDER BY 1`,
+		params{"since": a.now - notice.NewsDays*day, "trusts": list(a.orgCodes(a.me.Org))}) // an address, its copy for the node, and a change
 	for _, person := range people {
 		emails, failed := notice.ContactEmails(trialView{ctx, a}, person, began, func(key core.NoticeKey) bool {
 			given, failed := a.noticesGiven(ctx, []core.ID{key.About})
@@ -179,18 +179,24 @@ func (a *asking) unsentChores(ctx context.Context, orgs []string, more []notice.
 		return nil, nil
 	}
 	all, err := collect(ctx, a, `SELECT c.person, c.kind, c.id, c.due, c.due, t.value FROM (
-		SELECT ifnull(host, owner) AS person, ?6 AS kind, id, lapses AS due, text_entry FROM room
-			WHERE state = {room: live} AND lapses BETWEEN ?1 + 1 AND ?1 + ?3 AND lapses <> checked_until + 1 AND host_left = 0
-		UNION ALL SELECT ifnull(host, owner), ?7, id, checked_until, text_entry FROM room
-			WHERE checked_until > 0 AND checked_until BETWEEN ?1 AND ?1 + ?4 AND +state = {room: live} AND host_left = 0
-		UNION ALL SELECT ifnull(b.host, b.owner), ?8, b.id, b.starts, r.text_entry FROM booking b CROSS JOIN room r ON r.room = b.room
-			WHERE b.state = {booking: confirmed} AND b.starts BETWEEN ?1 AND ?1 + ?5 AND b.rtr_on = 0 AND r.host_left = 0
+		SELECT ifnull(host, owner) AS person, :taskReconfirm AS kind, id, lapses AS due, text_entry FROM room
+			WHERE state = {room: live} AND lapses BETWEEN :today + 1 AND :today + :reconfirmDays AND lapses <> checked_until + 1 AND host_left = 0
+		UNION ALL SELECT ifnull(host, owner), :taskRenewCheck, id, checked_until, text_entry FROM room
+			WHERE checked_until > 0 AND checked_until BETWEEN :today AND :today + :checkAhead AND +state = {room: live} AND host_left = 0
+		UNION ALL SELECT ifnull(b.host, b.owner), :taskRightToRent, b.id, b.starts, r.text_entry FROM booking b CROSS JOIN room r ON r.room = b.room
+			WHERE b.state = {booking: confirmed} AND b.starts BETWEEN :today AND :today + :checkDays AND b.rtr_on = 0 AND r.host_left = 0
 		) c CROSS JOIN person p ON p.id = c.person LEFT JOIN text t ON t.entry = c.text_entry AND t.field = {field: title}
-		WHERE p.org IN `+myTrusts+` ORDER BY c.due, c.id, c.kind`,
-		[]any{
-			a.today, list(orgs), today.ReconfirmDays, rooms.SafetyCheckAhead, bookings.RightToRentWindow(a.today),
-			command.TaskReconfirm, command.TaskRenewCheck, command.TaskRightToRent,
-		}, func(c *notice.Chore) []any {
+		WHERE p.org IN list(:orgs) ORDER BY c.due, c.id, c.kind`,
+		params{
+			"today":           a.today,
+			"orgs":            list(orgs),
+			"reconfirmDays":   today.ReconfirmDays,
+			"checkAhead":      rooms.SafetyCheckAhead,
+			"checkDays":       bookings.RightToRentWindow(a.today),
+			"taskReconfirm":   command.TaskReconfirm,
+			"taskRenewCheck":  command.TaskRenewCheck,
+			"taskRightToRent": command.TaskRightToRent,
+		}.Args(), func(c *notice.Chore) []any {
 			return []any{&c.Key.Person, &c.Key.Kind, &c.Key.About, &c.Key.Cause, &c.By, &c.Title}
 		})
 	if err != nil {

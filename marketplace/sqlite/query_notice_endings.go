@@ -16,14 +16,14 @@ var stageOf = map[notice.NewsKind]notice.Stage{
 
 // These find whether a later request for the same guest is under way, and whether its host or volunteer knew of one.
 const (
-	laterBookings = `SELECT max(n.state IN ({booking: confirmed, arrived}) OR n.deadline >= ?2),
+	laterBookings = `SELECT max(n.state IN ({booking: confirmed, arrived}) OR n.deadline >= :now),
 			max(n.accepted_at > 0 OR n.state = {booking: declined} OR EXISTS (SELECT 1 FROM notice WHERE about = n.id))
 		FROM booking b CROSS JOIN booking n ON n.room = b.room AND n.starts < b.ends AND n.ends > b.starts
-		WHERE b.id = ?1 AND n.asked_at > b.asked_at AND n.arrival = b.arrival GROUP BY b.id`
-	laterPairings = `SELECT max(n.state = {pairing: asked} AND n.deadline >= ?2),
+		WHERE b.id = :id AND n.asked_at > b.asked_at AND n.arrival = b.arrival GROUP BY b.id`
+	laterPairings = `SELECT max(n.state = {pairing: asked} AND n.deadline >= :now),
 			max(n.answered_at > 0 OR EXISTS (SELECT 1 FROM notice WHERE about = n.id))
 		FROM pairing p CROSS JOIN pairing n ON n.arrival = p.arrival AND +n.offer = p.offer
-		WHERE p.id = ?1 AND n.asked_at > p.asked_at GROUP BY p.id`
+		WHERE p.id = :id AND n.asked_at > p.asked_at GROUP BY p.id`
 )
 
 const (
@@ -63,7 +63,7 @@ func (a *asking) stageBooking(ctx context.Context, g *notice.Agreement, state co
 	}
 	if notice.VerdictOf(state, facts).Cause == notice.CauseExpired {
 		var underWay, known bool
-		if _, err := one(ctx, a, laterBookings, []any{g.ID, a.now}, &underWay, &known); err != nil {
+		if _, err := one(ctx, a, laterBookings, params{"id": g.ID, "now": a.now}.Args(), &underWay, &known); err != nil {
 			return err
 		}
 		facts.AskedAgain = underWay || known
@@ -102,7 +102,7 @@ func (a *asking) stagePairing(ctx context.Context, g *notice.Agreement, p pairin
 	}
 	if isLate {
 		var underWay, known bool
-		if _, err := one(ctx, a, laterPairings, []any{g.ID, a.now}, &underWay, &known); err != nil {
+		if _, err := one(ctx, a, laterPairings, params{"id": g.ID, "now": a.now}.Args(), &underWay, &known); err != nil {
 			return err
 		}
 		p.state, g.Since, facts.AskedAgain = core.PairingExpired, g.Deadline, underWay || known
@@ -176,7 +176,7 @@ func (a *asking) fillAnswer(ctx context.Context, g *notice.Agreement, c *notice.
 
 // appliedSince returns the entries of a room that count, from a time on, oldest first.
 func (a *asking) appliedSince(ctx context.Context, room core.ID, since core.Instant) ([]*core.Entry, error) {
-	entries, err := entriesWhere(ctx, a.querier, "aggregate = "+numberOf+" AND +outcome = {outcome: applied} AND (clock >> 16) / 1000 >= ?",
+	entries, err := entriesWhere(ctx, a.querier, "aggregate = record(?) AND +outcome = {outcome: applied} AND instant(clock) >= ?",
 		room, since)
 	if err != nil {
 		return nil, err
@@ -188,7 +188,7 @@ func (a *asking) appliedSince(ctx context.Context, room core.ID, since core.Inst
 func (a *asking) lateCancellations(ctx context.Context, bookings []core.ID) (map[core.ID]core.Instant, error) {
 	return collectMap[core.ID, core.Instant](ctx, a, `SELECT b.id, max(n.at)
 		FROM booking b CROSS JOIN booking old ON old.room = b.room CROSS JOIN notice n ON n.about = old.id
-		WHERE b.id IN `+myPeople+` AND b.state = {booking: confirmed} AND old.reinstated_until > 0 AND old.arrival = b.arrival
-			AND n.kind = 'cancelled' AND n.outcome IN (?2, ?3) AND n.at > b.confirmed_at AND old.ended_at <= b.asked_at
-		GROUP BY b.id`, []any{list(bookings), core.NoticeMailed, core.NoticePhoned})
+		WHERE b.id IN ids(:bookings) AND b.state = {booking: confirmed} AND old.reinstated_until > 0 AND old.arrival = b.arrival
+			AND n.kind = 'cancelled' AND n.outcome IN (:noticeMailed, :noticePhoned) AND n.at > b.confirmed_at AND old.ended_at <= b.asked_at
+		GROUP BY b.id`, params{"bookings": list(bookings), "noticeMailed": core.NoticeMailed, "noticePhoned": core.NoticePhoned}.Args())
 }

@@ -15,16 +15,16 @@ import (
 // unsettledStays finds the stays whose nights or money may have changed since ?1, and when. Comparing every stay would be slow.
 // A guest's flight, or what happens to one of her bookings, can move her paid nights on a later one.
 const unsettledStays = `WITH touched (booking, at, itself) AS (
-		SELECT booking, varied_at, 1 FROM booking WHERE varied_at > 0 AND varied_at > ?1
-		UNION ALL SELECT booking, news_at, 0 FROM booking WHERE news_at > 0 AND news_at > ?1
-		UNION ALL SELECT booking, confirmed_at, 0 FROM booking WHERE state = {booking: confirmed} AND confirmed_at > ?1
-		UNION ALL SELECT n.booking, x.value ->> 1, 1 FROM json_each(?2) x CROSS JOIN booking n ON n.id = unhex(x.value ->> 0)
+		SELECT booking, varied_at, 1 FROM booking WHERE varied_at > 0 AND varied_at > :since
+		UNION ALL SELECT booking, news_at, 0 FROM booking WHERE news_at > 0 AND news_at > :since
+		UNION ALL SELECT booking, confirmed_at, 0 FROM booking WHERE state = {booking: confirmed} AND confirmed_at > :since
+		UNION ALL SELECT n.booking, x.value ->> 1, 1 FROM json_each(:times) x CROSS JOIN booking n ON n.id = unhex(x.value ->> 0)
 		UNION ALL SELECT n.booking, v.lands_since, 1 FROM booking n CROSS JOIN booking_person p ON p.booking = n.booking
 			CROSS JOIN aggregate g ON g.subject = p.arrival CROSS JOIN arrival v ON v.arrival = g.id
-			WHERE n.state = {booking: arrived} AND n.people > 1 AND v.lands_since > ?1
+			WHERE n.state = {booking: arrived} AND n.people > 1 AND v.lands_since > :since
 		UNION ALL SELECT b.booking, max(v.lands_since, b.confirmed_at), 0 FROM booking b CROSS JOIN booking_person p ON p.booking = b.booking
 			CROSS JOIN aggregate g ON g.subject = p.arrival CROSS JOIN arrival v ON v.arrival = g.id
-			WHERE b.state = {booking: confirmed} AND (v.lands_since > ?1 OR ` + mayLandAfterFirstNight + `)
+			WHERE b.state = {booking: confirmed} AND (v.lands_since > :since OR ` + mayLandAfterFirstNight + `)
 	) SELECT b.id, max(t.at) FROM touched t CROSS JOIN booking n ON n.booking = t.booking
 		CROSS JOIN booking_person p ON p.booking = t.booking CROSS JOIN booking_person q ON q.arrival = p.arrival
 		CROSS JOIN booking b ON b.booking = q.booking
@@ -44,7 +44,7 @@ func (a *asking) readUnsettled(ctx context.Context, payers map[core.ID]core.Inst
 	for booking, at := range restated {
 		times = append(times, [2]any{booking, int64(at)})
 	}
-	return collectMap[core.ID, core.Instant](ctx, a, unsettledStays, []any{a.now - notice.NewsDays*day, list(times)})
+	return collectMap[core.ID, core.Instant](ctx, a, unsettledStays, params{"since": a.now - notice.NewsDays*day, "times": list(times)}.Args())
 }
 
 // readUnconfirmed finds the new stays that began before their hosts heard the confirmation. An imported stay that was
@@ -55,12 +55,12 @@ func (a *asking) readUnconfirmed(ctx context.Context) (map[core.ID]bool, error) 
 		return nil, err
 	}
 	return collectMap[core.ID, bool](ctx, a, `SELECT b.id, 1 FROM booking b
-		WHERE b.state IN ({booking: confirmed, arrived}) AND b.confirmed_at >= ?1 AND b.ends > ?2
-			AND iif(b.arrived_on > 0, b.arrived_on >= b.starts, b.starts < ?2)
+		WHERE b.state IN ({booking: confirmed, arrived}) AND b.confirmed_at >= :since AND b.ends > :today
+			AND iif(b.arrived_on > 0, b.arrived_on >= b.starts, b.starts < :today)
 			AND NOT EXISTS (SELECT 1 FROM notice WHERE about = b.id AND kind = 'confirmed' AND outcome IN ({notice: mailed, phoned}))
 			AND NOT EXISTS (SELECT 1 FROM booking_person p CROSS JOIN booking e ON e.booking = p.booking
 				WHERE p.arrival = b.arrival AND e.room = b.room AND e.arrived_on > 0 AND e.booking <> b.booking)`,
-		[]any{max(upgraded, a.now-notice.NewsDays*day), a.today})
+		params{"since": max(upgraded, a.now-notice.NewsDays*day), "today": a.today}.Args())
 }
 
 // fillSharers gives a shared booking each guest's landing.
@@ -174,7 +174,7 @@ func (a *asking) fillEarlierLandings(ctx context.Context, g *notice.Agreement, h
 
 // arrivalAsOf folds an arrival's earlier entries, or all of them if then is zero. It is nil if there were none.
 func (a *asking) arrivalAsOf(ctx context.Context, guest core.ID, then core.Clock) (*core.Arrival, error) {
-	entries, err := entriesWhere(ctx, a.querier, "aggregate = "+numberOf+" AND +outcome = {outcome: applied} AND +clock <= ?",
+	entries, err := entriesWhere(ctx, a.querier, "aggregate = record(?) AND +outcome = {outcome: applied} AND +clock <= ?",
 		guest, cmp.Or(then, math.MaxInt64))
 	if err != nil || len(entries) == 0 {
 		return nil, err
@@ -198,7 +198,7 @@ func (a *asking) fillEarlierRent(ctx context.Context, g *notice.Agreement, heard
 	if isRecorded && b.Trail[len(b.Trail)-1].At < heard.At {
 		return nil
 	}
-	stored, err := entriesWhere(ctx, a.querier, "aggregate = "+numberOf, g.Room)
+	stored, err := entriesWhere(ctx, a.querier, "aggregate = record(?)", g.Room)
 	if err != nil {
 		return err
 	}

@@ -26,13 +26,13 @@ type expectedGuest struct {
 func (a *asking) expectedGuests(ctx context.Context, agreement core.ID) ([]expectedGuest, error) {
 	all, err := collect(ctx, a, `SELECT b.arrival, `+namedLead+`, b.lead, ifnull(v.org, b.guest_org), v.last_entry, b.known, b.place,
 			EXISTS (SELECT 1 FROM booking_person x CROSS JOIN booking e ON e.booking = x.booking
-				WHERE x.arrival = b.arrival AND (e.starts <= ?2 OR e.arrived_on > 0)) FROM (
+				WHERE x.arrival = b.arrival AND (e.starts <= :today OR e.arrived_on > 0)) FROM (
 			SELECT p.arrival, p.place, k.lead, k.guest_org, EXISTS (SELECT 1 FROM booking_person x CROSS JOIN booking e ON e.booking = x.booking
 				WHERE x.arrival = p.arrival AND e.room = k.room AND e.arrived_on > 0) AS known
-			FROM booking k CROSS JOIN booking_person p ON p.booking = k.booking WHERE k.id = ?1 AND p.left_on IS NULL
-			UNION ALL SELECT arrival, 0, lead, guest_org, 0 FROM pairing WHERE id = ?1
+			FROM booking k CROSS JOIN booking_person p ON p.booking = k.booking WHERE k.id = :agreement AND p.left_on IS NULL
+			UNION ALL SELECT arrival, 0, lead, guest_org, 0 FROM pairing WHERE id = :agreement
 		) b LEFT JOIN aggregate g ON g.subject = b.arrival LEFT JOIN arrival v ON v.arrival = g.id
-		WHERE v.closed = 0 OR b.arrival IN (SELECT id FROM colleague)`, []any{agreement, a.today},
+		WHERE v.closed = 0 OR b.arrival IN (SELECT id FROM colleague)`, params{"agreement": agreement, "today": a.today}.Args(),
 		func(g *expectedGuest) []any {
 			return []any{&g.arrival, &g.named, &g.asked, &g.org, &g.last, &g.known, &g.place, &g.hasLeftThem}
 		})

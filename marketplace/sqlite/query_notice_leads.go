@@ -14,8 +14,8 @@ import (
 // newLeadNumbers returns when the lead's number changed, for each agreement with someone who cannot look it up in Settle.
 func (a *asking) newLeadNumbers(ctx context.Context) (map[core.ID]core.Instant, error) {
 	oldest := a.now - notice.NewsDays*day
-	leads, err := a.ids(ctx, `SELECT p.id FROM person p WHERE p.roles & ?1 AND (SELECT count(*) > 1 AND max(e.clock >> 16) / 1000 > ?2
-		FROM member_contact c CROSS JOIN entry e ON e.id = c.entry WHERE c.person = p.id)`, core.RoleLead|core.RoleCoordinator, oldest)
+	leads, err := a.ids(ctx, `SELECT p.id FROM person p WHERE p.roles & :leading AND (SELECT count(*) > 1 AND max(instant(e.clock)) > :oldest
+		FROM member_contact c CROSS JOIN entry e ON e.id = c.entry WHERE c.person = p.id)`, params{"leading": core.RoleLead | core.RoleCoordinator, "oldest": oldest})
 	changed := map[core.ID]core.Instant{}
 	for _, lead := range leads {
 		own, err := members.ContactChoicesOf(trialView{ctx, a}, lead)
@@ -44,11 +44,11 @@ func (a *asking) relyingOnNumberOf(ctx context.Context, person core.ID) (agreeme
 		return nil, err
 	}
 	rows, err := collect(ctx, a, `SELECT b.id, b.helper, b.arrival, `+namedLead+`, b.lead FROM (
-			SELECT id, host AS helper, arrival, lead, guest_org FROM booking WHERE state IN ({booking: confirmed, arrived}) AND ends > ?2
+			SELECT id, host AS helper, arrival, lead, guest_org FROM booking WHERE state IN ({booking: confirmed, arrived}) AND ends > :today
 			UNION ALL SELECT p.id, o.volunteer, p.arrival, p.lead, p.guest_org FROM pairing p CROSS JOIN offer o ON o.offer = p.offer
 				WHERE p.state = {pairing: accepted}
-		) b CROSS JOIN aggregate g ON g.subject = b.arrival CROSS JOIN arrival v ON v.arrival = g.id WHERE ?1 IN (b.lead, v.lead)`,
-		[]any{person, a.today}, func(s *sharing) []any { return []any{&s.about, &s.reader, &s.arrival, &s.named, &s.asked} })
+		) b CROSS JOIN aggregate g ON g.subject = b.arrival CROSS JOIN arrival v ON v.arrival = g.id WHERE :person IN (b.lead, v.lead)`,
+		params{"person": person, "today": a.today}.Args(), func(s *sharing) []any { return []any{&s.about, &s.reader, &s.arrival, &s.named, &s.asked} })
 	for _, s := range rows {
 		if a.sys.Reachable(s.reader) {
 			continue
@@ -81,7 +81,7 @@ func (a *asking) fillLeadsNumber(ctx context.Context, g *notice.Agreement) error
 
 // recentLeavers selects the statements that are still news. ?4 is as in agreementBookings.
 const recentLeavers = `SELECT e.body FROM statement s CROSS JOIN entry e ON e.id = s.entry
-	WHERE s.kind = 'member.left' AND (e.clock >> 16) / 1000 > ?4`
+	WHERE s.kind = 'member.left' AND instant(e.clock) > ?4`
 
 // fillNewLeads names whoever has taken over from a lead who has left.
 func (a *asking) fillNewLeads(ctx context.Context, all []notice.Agreement) error {

@@ -19,7 +19,7 @@ type phoneReader func(*core.Entry) (string, error)
 func (a *asking) latestNumber(ctx context.Context, record core.ID, read phoneReader) (
 	latest string, since core.Instant, _ error,
 ) {
-	stored, err := entriesWhere(ctx, a.querier, "outcome = {outcome: applied} AND aggregate = "+numberOf, record)
+	stored, err := entriesWhere(ctx, a.querier, "outcome = {outcome: applied} AND aggregate = record(?)", record)
 	entries := foldable(stored)
 	slices.SortStableFunc(entries, func(x, y *core.Entry) int { return cmp.Compare(x.Clock, y.Clock) })
 	for _, e := range entries {
@@ -119,8 +119,8 @@ func (a *asking) newGuestNumbers(ctx context.Context, only core.ID) (map[core.ID
 	stays, err := collect(ctx, a, `SELECT b.id, p.arrival, b.host, max(b.asked_at, ?4)
 		FROM booking b CROSS JOIN booking_person p ON p.booking = b.booking CROSS JOIN aggregate g ON g.subject = p.arrival
 			CROSS JOIN arrival v ON v.arrival = g.id CROSS JOIN entry e ON e.id = v.last_entry
-		WHERE `+which+` AND b.state IN ({booking: confirmed, arrived}) AND b.ends > ?3 AND b.guest_org IN `+myTrusts+`
-			AND p.left_on IS NULL AND v.closed = 0 AND (e.clock >> 16) / 1000 > max(b.asked_at, ?4)`,
+		WHERE `+which+` AND b.state IN ({booking: confirmed, arrived}) AND b.ends > ?3 AND b.guest_org IN list(?2)
+			AND p.left_on IS NULL AND v.closed = 0 AND instant(e.clock) > max(b.asked_at, ?4)`,
 		[]any{orNull(only), list(a.affairs(ctx).Orgs), a.today, a.now - notice.NewsDays*day},
 		func(s *stay) []any { return []any{&s.id, &s.guest, &s.host, &s.known} })
 	changed := map[core.ID]guestNews{}
@@ -162,13 +162,13 @@ func (a *asking) readNewNumbers(ctx context.Context, rows *today.Rows) error {
 	}
 	all, err := collect(ctx, a, `SELECT x.id, x.arrival, x.person, x.is_stay, max(x.agreed, v.at - 86400) AS known FROM (
 			SELECT id, arrival, ifnull(host, owner) AS person, 1 AS is_stay, confirmed_at AS agreed, way_in_at AS edited
-				FROM booking WHERE state IN ({booking: confirmed, arrived}) AND way_in_at > confirmed_at AND ends > ?3
+				FROM booking WHERE state IN ({booking: confirmed, arrived}) AND way_in_at > confirmed_at AND ends > :today
 			UNION ALL SELECT p.id, p.arrival, o.volunteer, 0, p.answered_at, p.noted_at
 				FROM pairing p CROSS JOIN offer o ON o.offer = p.offer
 				WHERE p.noted_at > 0 AND p.state = {pairing: accepted} AND p.at = 0
 		) x CROSS JOIN aggregate g ON g.subject = x.arrival CROSS JOIN arrival v ON v.arrival = g.id
-		WHERE v.org IN `+myTrusts+` AND v.closed = 0 AND v.at < ?1 AND x.edited > known`,
-		[]any{startOf(a.today), list(a.affairs(ctx).Orgs), a.today},
+		WHERE v.org IN list(:trusts) AND v.closed = 0 AND v.at < :midnight AND x.edited > known`,
+		params{"midnight": startOf(a.today), "trusts": list(a.affairs(ctx).Orgs), "today": a.today}.Args(),
 		func(e *edited) []any { return []any{&e.About, &e.Arrival, &e.Person, &e.IsStay, &e.known} })
 	for _, e := range all {
 		fill := a.fillVolunteersNumber

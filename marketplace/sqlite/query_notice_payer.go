@@ -17,23 +17,29 @@ import (
 func (a *asking) newPayers(ctx context.Context) (map[core.ID]core.Instant, error) {
 	usual, own, oldest := core.PaymentDefaultSet{}.Kind(), core.PaymentSet{}.Kind(), a.now-notice.NewsDays*day
 	agreed, err := collectMap[core.ID, core.Instant](ctx, a, `SELECT DISTINCT b.id, b.accepted_at
-		FROM entry e CROSS JOIN booking b WHERE e.id IN (SELECT entry FROM statement WHERE kind IN (?1, ?2)) AND (e.clock >> 16) / 1000 > ?3
+		FROM entry e CROSS JOIN booking b WHERE e.id IN (SELECT entry FROM statement WHERE kind IN (:usual, :own)) AND instant(e.clock) > :oldest
 			AND b.booking IN (SELECT booking FROM booking WHERE state IN ({booking: accepted, confirmed, arrived})
-				UNION ALL SELECT booking FROM booking WHERE news_at > 0 AND news_at > ?3 AND left_on > arrived_on)
-			AND (b.left_on = 0 OR b.news_at >= (e.clock >> 16) / 1000) AND b.accepted_at < (e.clock >> 16) / 1000
-			AND (instr(e.body, b.id) OR instr(e.body, CAST(?1 AS BLOB)))
+				UNION ALL SELECT booking FROM booking WHERE news_at > 0 AND news_at > :oldest AND left_on > arrived_on)
+			AND (b.left_on = 0 OR b.news_at >= instant(e.clock)) AND b.accepted_at < instant(e.clock)
+			AND (instr(e.body, b.id) OR instr(e.body, CAST(:usual AS BLOB)))
 		UNION SELECT b.id, b.accepted_at
-		FROM entry e CROSS JOIN booking b WHERE e.id IN (SELECT entry FROM statement WHERE kind = ?2) AND (e.clock >> 16) / 1000 > ?3
+		FROM entry e CROSS JOIN booking b WHERE e.id IN (SELECT entry FROM statement WHERE kind = :own) AND instant(e.clock) > :oldest
 			AND b.state IN ({booking: completed, ended_early, moved}) AND instr(e.body, b.id) AND b.left_on > b.arrived_on
-			AND b.asked_at / 86400 < (e.clock >> 16) / 1000 / 86400
+			AND b.asked_at / 86400 < instant(e.clock) / 86400
 		UNION SELECT b.id, b.accepted_at
 		FROM arrival v CROSS JOIN booking_person p ON p.arrival = v.joined_to CROSS JOIN booking b ON b.booking = p.booking
 		WHERE v.joined_to IS NOT NULL AND b.state IN ({booking: accepted, confirmed, arrived})
 		UNION SELECT b.id, b.accepted_at
 		FROM booking b CROSS JOIN booking_person p ON p.booking = b.booking CROSS JOIN aggregate g ON g.subject = p.arrival
-		WHERE ?4 AND b.state IN ({booking: accepted, confirmed, arrived})
-			AND EXISTS (SELECT 1 FROM entry e WHERE e.aggregate = g.id AND instr(e.body, CAST(?5 AS BLOB)))`,
-		[]any{usual, own, oldest, a.partial, core.ArrivalJoined{}.Kind()}) // a partial computer may lack a merged guest's other record
+		WHERE :partial AND b.state IN ({booking: accepted, confirmed, arrived})
+			AND EXISTS (SELECT 1 FROM entry e WHERE e.aggregate = g.id AND instr(e.body, CAST(:arrivalJoined AS BLOB)))`,
+		params{
+			"usual":         usual,
+			"own":           own,
+			"oldest":        oldest,
+			"partial":       a.partial,
+			"arrivalJoined": core.ArrivalJoined{}.Kind(),
+		}.Args()) // a partial computer may lack a merged guest's other record
 	if err != nil {
 		return nil, err
 	}
@@ -68,7 +74,7 @@ func (a *asking) newPayers(ctx context.Context) (map[core.ID]core.Instant, error
 
 // pastStaysUnderNewDefaults returns the finished stays that a recent default may reach, with when each was accepted.
 func (a *asking) pastStaysUnderNewDefaults(ctx context.Context, oldest core.Instant) (map[core.ID]core.Instant, error) {
-	defaults, err := entriesWhere(ctx, a.querier, "id IN (SELECT entry FROM statement WHERE kind = ?) AND (clock >> 16) / 1000 > ?",
+	defaults, err := entriesWhere(ctx, a.querier, "id IN (SELECT entry FROM statement WHERE kind = ?) AND instant(clock) > ?",
 		core.PaymentDefaultSet{}.Kind(), oldest)
 	if err != nil {
 		return nil, err

@@ -64,9 +64,9 @@ func (a *asking) introduceIfUnheard(ctx context.Context, g *notice.Agreement, br
 		return err
 	}
 	entries, err := collect(ctx, a, `SELECT d.key, e.id - (d.id << 40) FROM entry e CROSS JOIN device d ON d.id = e.id >> 40
-		WHERE (e.clock >> 16) / 1000 = ?3 AND e.aggregate IN (SELECT offer FROM pairing WHERE id = ?1
-			UNION ALL SELECT b.room FROM booking_person p CROSS JOIN booking b ON b.booking = p.booking WHERE p.arrival = ?2)`,
-		[]any{g.ID, g.Arrival, changed}, func(r *core.Ref) []any { return []any{&r.Device, &r.Seq} })
+		WHERE instant(e.clock) = :changed AND e.aggregate IN (SELECT offer FROM pairing WHERE id = :id
+			UNION ALL SELECT b.room FROM booking_person p CROSS JOIN booking b ON b.booking = p.booking WHERE p.arrival = :arrival)`,
+		params{"id": g.ID, "arrival": g.Arrival, "changed": changed}.Args(), func(r *core.Ref) []any { return []any{&r.Device, &r.Seq} })
 	if err != nil {
 		return err
 	}

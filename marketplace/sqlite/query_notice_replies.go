@@ -18,9 +18,9 @@ func (s *Store) Referenced(ctx context.Context, reference string) (all []core.ID
 			return nil
 		}
 		last := slices.Concat(prefix, slices.Repeat([]byte{0xff}, len(core.ID{})))
-		all, err = a.ids(ctx, `SELECT id FROM booking WHERE id BETWEEN ?1 AND ?2
-			UNION ALL SELECT id FROM pairing WHERE id BETWEEN ?1 AND ?2
-			UNION ALL SELECT a.id FROM aggregate g CROSS JOIN arrival a ON a.arrival = g.id WHERE g.subject BETWEEN ?1 AND ?2`, prefix, last)
+		all, err = a.ids(ctx, `SELECT id FROM booking WHERE id BETWEEN :prefix AND :last
+			UNION ALL SELECT id FROM pairing WHERE id BETWEEN :prefix AND :last
+			UNION ALL SELECT a.id FROM aggregate g CROSS JOIN arrival a ON a.arrival = g.id WHERE g.subject BETWEEN :prefix AND :last`, params{"prefix": prefix, "last": last})
 		return err
 	})
 	return all, err

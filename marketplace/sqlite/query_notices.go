@@ -137,8 +137,8 @@ func (a *asking) noticesAndTries(ctx context.Context, about []core.ID) (
 	return all, tries, a.each(ctx, `SELECT n.about, n.person, n.kind, n.cause, n.reminder, n.outcome, n.at, n.author, n.address,
 			e.clock, ifnull(t.value, '')
 		FROM notice n CROSS JOIN entry e ON e.aggregate = n.statement AND +e.outcome = {outcome: applied}
-			LEFT JOIN text t ON t.entry = e.id AND t.field = ?2
-		WHERE n.about IN `+myPeople+` ORDER BY n.at, n.statement`, []any{list(about), bookings.FieldTerms}, func(scan scanner) error {
+			LEFT JOIN text t ON t.entry = e.id AND t.field = :fieldTerms
+		WHERE n.about IN ids(:about) ORDER BY n.at, n.statement`, params{"about": list(about), "fieldTerms": bookings.FieldTerms}.Args(), func(scan scanner) error {
 		var g notice.Given
 		var author core.DeviceID
 		var call core.ID

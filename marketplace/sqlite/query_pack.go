@@ -41,9 +41,13 @@ func (a *asking) fillPackChanges(ctx context.Context, arrival core.ID, f *arriva
 		return err
 	}
 	listings, err := entriesWhere(ctx, a.querier, `aggregate IN (SELECT b.room FROM booking_person p
-			CROSS JOIN booking b ON b.booking = p.booking WHERE p.arrival = ?1)
-		AND +outcome = {outcome: applied} AND (instr(body, ?2) OR instr(body, ?3))`,
-		arrival, []byte(core.RoomListed{}.Kind()), []byte(core.RoomChanged{}.Kind()))
+			CROSS JOIN booking b ON b.booking = p.booking WHERE p.arrival = :arrival)
+		AND +outcome = {outcome: applied} AND (instr(body, :roomListed) OR instr(body, :roomChanged))`,
+		params{
+			"arrival":     arrival,
+			"roomListed":  []byte(core.RoomListed{}.Kind()),
+			"roomChanged": []byte(core.RoomChanged{}.Kind()),
+		})
 	f.PhoneAdded, f.PhoneReplaced, f.Listings = added.at(), replaced.at(), foldable(listings)
 	return err
 }
@@ -85,8 +89,8 @@ func (s *Store) PackFacts(ctx context.Context, arrival core.ID, org string) (f a
 		if err := a.fillPackChanges(ctx, arrival, &f); err != nil {
 			return err
 		}
-		entries, err := entriesWhere(ctx, a.querier, `aggregate IN (SELECT id FROM aggregate WHERE subject = ?1
-			UNION SELECT offer FROM pairing WHERE arrival = ?1 UNION SELECT statement FROM statement WHERE kind = ?2)`, arrival, core.JourneySet{}.Kind())
+		entries, err := entriesWhere(ctx, a.querier, `aggregate IN (SELECT id FROM aggregate WHERE subject = :arrival
+			UNION SELECT offer FROM pairing WHERE arrival = :arrival UNION SELECT statement FROM statement WHERE kind = :journeySet)`, params{"arrival": arrival, "journeySet": core.JourneySet{}.Kind()})
 		sortEntries(entries)
 		f.History = foldable(entries)
 		return err

@@ -147,7 +147,7 @@ func (a *asking) readAreas(ctx context.Context, rows *today.Rows) (err error) {
 
 // overLocalCap returns which of some rooms are over the cap of the area that their postcode suggests.
 func (a *asking) overLocalCap(ctx context.Context, rooms []core.ID) (map[core.ID]bool, error) {
-	all, err := a.mismatchesWhere(ctx, "r.room IN (SELECT id FROM aggregate WHERE subject IN (SELECT unhex(value) FROM json_each(?)))", list(rooms), 0)
+	all, err := a.mismatchesWhere(ctx, "r.room IN (SELECT id FROM aggregate WHERE subject IN ids(?))", list(rooms), 0)
 	over := map[core.ID]bool{}
 	for _, m := range all {
 		for _, room := range m.Rooms {

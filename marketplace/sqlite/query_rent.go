@@ -140,21 +140,24 @@ func (a *asking) compareRentExports(ctx context.Context, org string) (kept keptR
 		return kept, nil
 	}
 	// There is nothing to send until someone has said who pays, and a stay began before this month.
-	const query = `SELECT 1 WHERE EXISTS (SELECT 1 FROM statement WHERE kind = ?1)
-		OR EXISTS (SELECT 1 FROM statement WHERE kind IN (?2, ?3, ?4))
-		AND EXISTS (SELECT 1 FROM main.booking WHERE starts <= ?5 OR arrived_on BETWEEN 1 AND ?5)`
+	const query = `SELECT 1 WHERE EXISTS (SELECT 1 FROM statement WHERE kind = :rentExported)
+		OR EXISTS (SELECT 1 FROM statement WHERE kind IN (:paymentDefaultSet, :guestPayerSet, :paymentSet))
+		AND EXISTS (SELECT 1 FROM main.booking WHERE starts <= :lastMonthEnd OR arrived_on BETWEEN 1 AND :lastMonthEnd)`
 	lastMonthEnd := a.today - core.Date(a.today.Time().Day())
-	needed, err := one(ctx, a, query, []any{
-		core.RentExported{}.Kind(), core.PaymentDefaultSet{}.Kind(), core.GuestPayerSet{}.Kind(),
-		core.PaymentSet{}.Kind(), lastMonthEnd,
-	}, new(int))
+	needed, err := one(ctx, a, query, params{
+		"rentExported":      core.RentExported{}.Kind(),
+		"paymentDefaultSet": core.PaymentDefaultSet{}.Kind(),
+		"guestPayerSet":     core.GuestPayerSet{}.Kind(),
+		"paymentSet":        core.PaymentSet{}.Kind(),
+		"lastMonthEnd":      lastMonthEnd,
+	}.Args(), new(int))
 	if err != nil {
 		return kept, err
 	}
 	if !needed {
-		kept.noTerms, err = one(ctx, a, `SELECT 1 FROM booking WHERE guest_org IN (SELECT value FROM json_each(?1)) AND week > 0
-			AND (arrived_on BETWEEN 1 AND ?2 AND left_on <> arrived_on OR state = {booking: confirmed} AND starts <= ?2) LIMIT 1`,
-			[]any{list(a.orgCodes(org)), lastMonthEnd}, new(int))
+		kept.noTerms, err = one(ctx, a, `SELECT 1 FROM booking WHERE guest_org IN list(:trusts) AND week > 0
+			AND (arrived_on BETWEEN 1 AND :lastMonthEnd AND left_on <> arrived_on OR state = {booking: confirmed} AND starts <= :lastMonthEnd) LIMIT 1`,
+			params{"trusts": list(a.orgCodes(org)), "lastMonthEnd": lastMonthEnd}.Args(), new(int))
 		return kept, err
 	}
 	books, err := a.books(ctx, org)
@@ -203,12 +206,12 @@ func (a *asking) booksFor(ctx context.Context, org string, host core.ID) (*payme
 	if err = a.addOtherNights(ctx, &b.Facts); err != nil { // a host's facts have none
 		return nil, err
 	}
-	ofTrust, args := " WHERE b.guest_org IN (SELECT value FROM json_each(?))", []any{list(b.Orgs)}
+	ofTrust, args := " WHERE b.guest_org IN list(?)", []any{list(b.Orgs)}
 	if !host.IsZero() {
 		ofTrust += ` AND b.booking IN (SELECT other.booking FROM main.room r CROSS JOIN main.booking own ON own.room = r.room
 			CROSS JOIN main.booking_person guest ON guest.booking = own.booking
 			CROSS JOIN main.booking_person other ON other.arrival = guest.arrival
-			WHERE r.host = ? OR r.owner = ? OR r.room = ` + numberOf + ")"
+			WHERE r.host = ? OR r.owner = ? OR r.room = record(?)` + ")"
 		args = append(args, host, host, host)
 	}
 	if b.Bookings, err = a.paidBookings(ctx, ofTrust, args...); err != nil {
@@ -246,7 +249,7 @@ func (a *asking) bookingsOfSameGuests(ctx context.Context, bookings ...core.ID) 
 	rows, err := a.paidBookings(ctx, ` WHERE b.booking IN (SELECT other.booking FROM booking this
 		CROSS JOIN booking_person guest ON guest.booking = this.booking
 		CROSS JOIN booking_person other ON other.arrival = guest.arrival
-		WHERE this.id IN (SELECT unhex(value) FROM json_each(?)))`, list(bookings))
+		WHERE this.id IN ids(?))`, list(bookings))
 	if err != nil {
 		return nil, err
 	}

@@ -132,7 +132,7 @@ const onceOwnedBy = `owner IS NOT NULL AND EXISTS (SELECT 1 FROM main.booking b 
 
 // roomsHostedBy includes rooms that a member may have hosted before.
 func (v trialView) roomsHostedBy(host core.ID) (rooms []*core.Room, _ error) {
-	condition := "room = (SELECT id FROM aggregate WHERE subject = ?1)"
+	condition := "room = record(?1)"
 	if v.a.sys.Persons[host] != nil {
 		condition = hostedBy + " OR " + onceOwnedBy
 	}

@@ -65,13 +65,13 @@ func (a *asking) otherNights(ctx context.Context, orgs []string) (keptNights, er
 
 // addMergedNights gives each of a person's records the nights of the others.
 func (a *asking) addMergedNights(ctx context.Context, kept *keptNights, person core.ID, orgs []string) error {
-	records, err := a.ids(ctx, `WITH RECURSIVE record(id) AS (SELECT ? UNION
-		SELECT v.id FROM record r CROSS JOIN main.arrival v ON v.joined_to = r.id) SELECT id FROM record`, person)
+	records, err := a.ids(ctx, `WITH RECURSIVE joined (id) AS (SELECT ? UNION
+		SELECT v.id FROM joined r CROSS JOIN main.arrival v ON v.joined_to = r.id) SELECT id FROM joined`, person)
 	if err != nil {
 		return err
 	}
-	bookings, err := a.paidBookings(ctx, ` WHERE p.arrival IN (SELECT unhex(value) FROM json_each(?))
-		AND b.guest_org IN (SELECT value FROM json_each(?))`, list(records), list(orgs))
+	bookings, err := a.paidBookings(ctx, ` WHERE p.arrival IN ids(?)
+		AND b.guest_org IN list(?)`, list(records), list(orgs))
 	if err != nil {
 		return err
 	}
@@ -100,7 +100,7 @@ func (a *asking) addMergedNights(ctx context.Context, kept *keptNights, person c
 		return err
 	}
 	entries, err := entriesWhere(ctx, a.querier,
-		"aggregate IN (SELECT id FROM aggregate WHERE subject IN (SELECT unhex(value) FROM json_each(?)))", list(records))
+		"aggregate IN (SELECT id FROM aggregate WHERE subject IN ids(?))", list(records))
 	for _, e := range foldable(entries) {
 		if merge, ok := e.Fact.(*core.ArrivalJoined); ok && merge.Kept {
 			kept.merges = append(kept.merges, e)

@@ -49,7 +49,7 @@ func (a *asking) readPayees(ctx context.Context, b *payment.Books) (err error) {
 	b.Rooms = map[core.ID]*core.Room{}
 	var toFold []core.ID
 	err = a.each(ctx, `SELECT b.id, r.rehosted, r.id, r.home, r.host, r.owner, r.host_org, r.supply
-		FROM main.booking b CROSS JOIN main.room r ON r.room = b.room WHERE b.guest_org IN (SELECT value FROM json_each(?))`,
+		FROM main.booking b CROSS JOIN main.room r ON r.room = b.room WHERE b.guest_org IN list(?)`,
 		[]any{list(b.Orgs)}, func(scan scanner) error {
 			var booking core.ID
 			var rehosted bool
@@ -120,7 +120,7 @@ func (a *asking) termsAround(ctx context.Context, booking core.ID, hasOthers boo
 	if hasOthers {
 		kinds = append(kinds, core.PaymentSet{}.Kind(), core.TermsCarried{}.Kind())
 	}
-	return entriesWhere(ctx, a.querier, `id IN (SELECT entry FROM statement WHERE kind IN (SELECT value FROM json_each(?))
+	return entriesWhere(ctx, a.querier, `id IN (SELECT entry FROM statement WHERE kind IN list(?)
 		UNION ALL `+statementsNaming+`)`, list(kinds), core.PaymentSet{}.Kind(), booking)
 }
 

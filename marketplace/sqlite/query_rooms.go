@@ -73,7 +73,7 @@ func (a *asking) whereRooms(ctx context.Context, f rooms.RoomFilter) (where, err
 		if orgs := a.myOrgs(); len(orgs) > 0 {
 			orgs = append(orgs, a.affairs(ctx).Orgs...) // as on Home, a coordinator covers trusts that have no lead
 			var org where
-			org.and("r.host IS NULL AND r.host_org IN (SELECT value FROM json_each(?))", list(orgs))
+			org.and("r.host IS NULL AND r.host_org IN list(?)", list(orgs))
 			mine = append(mine, org)
 		}
 		w.either(mine...)
@@ -105,7 +105,7 @@ func (a *asking) whereRooms(ctx context.Context, f rooms.RoomFilter) (where, err
 		if err != nil {
 			return w, err
 		}
-		w.and("(holds(concat_ws(' ', t.value, r.outcode, r.area, n.value), ?) OR r.room IN (SELECT value FROM json_each(?)))", f.Text, referenced)
+		w.and("(holds(concat_ws(' ', t.value, r.outcode, r.area, n.value), ?) OR r.room IN list(?))", f.Text, referenced)
 	}
 	return w, nil
 }
@@ -122,7 +122,7 @@ func (a *asking) roomsWithReference(ctx context.Context, f rooms.RoomFilter) (st
 	args := []any{core.SupplyHome, opensAll, list(a.myOrgs()), a.me.Roles.Has(core.RoleCoordinator), maxReferencesRead}
 	err := a.each(ctx, `SELECT room, ifnull(home, id), sealed, owner IS NULL AND supply = ? AS unlinked FROM room
 		WHERE host IS NULL AND (unlinked OR ? AND import_key IS NOT NULL)
-		AND (host_org IN (SELECT value FROM json_each(?)) OR ?) LIMIT ?`, args, func(scan scanner) error {
+		AND (host_org IN list(?) OR ?) LIMIT ?`, args, func(scan scanner) error {
 		var room int64
 		var sealed string
 		var home core.ID
@@ -142,24 +142,40 @@ func (a *asking) roomsWithReference(ctx context.Context, f rooms.RoomFilter) (st
 	return list(found), err
 }
 
-const roomColumns = `r.room, r.id, t.value, r.outcode, r.area, r.included, r.week, ` + roomStateAt + `, r.pending, r.host_org, r.host, n.value, r.supply, r.photo,
-	r.home, r.sealed, r.state, r.owner, r.safety_dated = 0,
-	(SELECT count(*) FROM booking b WHERE b.room = r.room AND ` + bookingStateAt + ` IN ({booking: requested, accepted, confirmed, arrived, conflict})),
-	(SELECT min(b.starts) FROM booking b WHERE b.room = r.room AND b.starts >= ? AND b.held_to > 0 AND b.arrived_on = 0)`
-
 func (a *asking) rooms(ctx context.Context, w where, limit, offset int) ([]rooms.RoomRow, error) {
-	query := "SELECT " + roomColumns + " FROM (SELECT r.room AS found" + roomFrom + w.String() + " ORDER BY r.outcode, r.week, r.id LIMIT ? OFFSET ?)" +
+	from := "FROM (SELECT r.room AS found" + roomFrom + w.String() + " ORDER BY r.outcode, r.week, r.id LIMIT ? OFFSET ?)" +
 		" CROSS JOIN room r ON r.room = found" + roomFrom[len(" FROM room r"):] + " ORDER BY r.outcode, r.week, r.id"
 	args := append([]any{a.today, a.now, a.today}, w.args...)
 	rows := []rooms.RoomRow{}
 	var entries []string
-	err := a.each(ctx, query, append(args, limit, offset), func(scan scanner) error {
-		var r rooms.RoomRow
-		var stored core.RoomState
-		var sealed string
-		var in core.Included
-		err := scan(nil, &r.Room, &r.Title, &r.Outcode, &r.Area, &in, &r.Week, &r.State, &r.Pending, &r.HostOrg, &r.Host, &r.HostName, &r.Supply, &r.Photo,
-			&r.Home, &sealed, &stored, &r.Owner, &r.Lacks.SafetyDates, &r.Open, &r.NextFrom)
+	var row rooms.RoomRow
+	var stored core.RoomState
+	var sealed string
+	var in core.Included
+	columns := []column{
+		{"r.id", &row.Room},
+		{"t.value", &row.Title},
+		{"r.outcode", &row.Outcode},
+		{"r.area", &row.Area},
+		{"r.included", &in},
+		{"r.week", &row.Week},
+		{roomStateAt, &row.State},
+		{"r.pending", &row.Pending},
+		{"r.host_org", &row.HostOrg},
+		{"r.host", &row.Host},
+		{"n.value", &row.HostName},
+		{"r.supply", &row.Supply},
+		{"r.photo", &row.Photo},
+		{"r.home", &row.Home},
+		{"r.sealed", &sealed},
+		{"r.state", &stored},
+		{"r.owner", &row.Owner},
+		{"r.safety_dated = 0", &row.Lacks.SafetyDates},
+		{"(SELECT count(*) FROM booking b WHERE b.room = r.room AND " + bookingStateAt + " IN ({booking: requested, accepted, confirmed, arrived, conflict}))", &row.Open},
+		{"(SELECT min(b.starts) FROM booking b WHERE b.room = r.room AND b.starts >= ? AND b.held_to > 0 AND b.arrived_on = 0)", &row.NextFrom},
+	}
+	err := eachRow(ctx, a, columns, from, append(args, limit, offset), func() error {
+		r := row
 		r.Title, r.Lacks.Address = titleOf(r.Title, r.Outcode), r.Home.IsZero()
 		if !a.seesCalendarOf(cmp.Or(r.Host, r.Owner)) {
 			r.Open, r.NextFrom, r.CalendarHidden = 0, 0, true
@@ -169,7 +185,7 @@ func (a *asking) rooms(ctx context.Context, w where, limit, offset int) ([]rooms
 		r.NotCapped = policy.Exempts(&facts)
 		r.Reprice = stored != core.RoomRetired && policy.Forbids(r.Week, &facts)
 		rows, entries = append(rows, r), append(entries, sealed)
-		return err
+		return nil
 	})
 	if err != nil {
 		return nil, err
@@ -322,7 +338,7 @@ func (a *asking) fillHost(ctx context.Context, d *rooms.RoomDetail) (err error) 
 		return err
 	}
 	var home core.HomeAdded
-	if _, err := one(ctx, a, "SELECT host, lodger_limit FROM home WHERE home = "+numberOf, []any{d.Facts.Home}, &home.Host, &home.LodgerLimit); err != nil {
+	if _, err := one(ctx, a, "SELECT host, lodger_limit FROM home WHERE home = record(?)", []any{d.Facts.Home}, &home.Host, &home.LodgerLimit); err != nil {
 		return err
 	}
 	if home.Limited() {
@@ -372,7 +388,7 @@ func (a *asking) addressOf(ctx context.Context, home core.ID) (string, error) {
 		return "", nil
 	}
 	var last int64
-	if _, err := one(ctx, a, "SELECT last_entry FROM home WHERE home = "+numberOf, []any{home}, &last); err != nil {
+	if _, err := one(ctx, a, "SELECT last_entry FROM home WHERE home = record(?)", []any{home}, &last); err != nil {
 		return "", err
 	}
 	fields, err := a.opened(ctx, last)
@@ -415,16 +431,29 @@ func (s *Store) Homes(ctx context.Context) ([]rooms.HomeRow, error) {
 			return nil
 		}
 		var lasts []int64
-		if err := a.each(ctx, `SELECT h.id, h.owner, h.host, h.org, h.lodger_limit, h.allowance, h.last_entry, (SELECT count(*) FROM room r WHERE r.home = h.id AND r.state <> {room: retired}),
-			coalesce(n.outcode, ''), coalesce(n.area, ''), ifnull(n.supply = ?4, 0)
-			FROM home h LEFT JOIN room n ON n.room = (SELECT max(room) FROM room WHERE home = h.id) WHERE h.host = ?1 OR h.host IS NULL AND (?3 OR h.owner = ?1 OR h.org IN (SELECT value FROM json_each(?2))) ORDER BY h.host IS NULL, h.id`,
-			[]any{a.me.Person, list(a.myOrgs()), a.me.Roles.Has(core.RoleCoordinator), core.SupplyHome}, func(scan scanner) error {
-				var r rooms.HomeRow
-				var last int64
-				err := scan(&r.Home, &r.Owner, &r.Facts.Host, &r.Facts.Org, &r.Facts.LodgerLimit, &r.Facts.Allowance, &last, &r.RoomCount, &r.Outcode, &r.Area, &r.Private)
-				rows, lasts = append(rows, r), append(lasts, last)
-				return err
-			}); err != nil {
+		var r rooms.HomeRow
+		var last int64
+		columns := []column{
+			{"h.id", &r.Home},
+			{"h.owner", &r.Owner},
+			{"h.host", &r.Facts.Host},
+			{"h.org", &r.Facts.Org},
+			{"h.lodger_limit", &r.Facts.LodgerLimit},
+			{"h.allowance", &r.Facts.Allowance},
+			{"h.last_entry", &last},
+			{"(SELECT count(*) FROM room r WHERE r.home = h.id AND r.state <> {room: retired})", &r.RoomCount},
+			{"n.outcode", &r.Outcode},
+			{"n.area", &r.Area},
+			{"n.supply = {supply: home}", &r.Private},
+		}
+		const from = `FROM home h LEFT JOIN room n ON n.room = (SELECT max(room) FROM room WHERE home = h.id)
+			WHERE h.host = :me OR h.host IS NULL AND (:isCoordinator OR h.owner = :me OR h.org IN list(:trusts))
+			ORDER BY h.host IS NULL, h.id`
+		args := params{"me": a.me.Person, "trusts": list(a.myOrgs()), "isCoordinator": a.me.Roles.Has(core.RoleCoordinator)}.Args()
+		if err := eachRow(ctx, a, columns, from, args, func() error {
+			rows, lasts = append(rows, r), append(lasts, last)
+			return nil
+		}); err != nil {
 			return err
 		}
 		for i := range rows {

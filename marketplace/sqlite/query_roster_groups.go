@@ -18,10 +18,10 @@ func (a *asking) onlyAt(ctx context.Context, w *where, org string) {
 	a.onlyOwnArrivals(w)
 	switch {
 	case org == roster.Supported || !a.coordinates():
-		w.and("(a.org IN (SELECT value FROM json_each(?)) OR ? IN (a.pastoral, iif(?, a.lead, NULL)))",
+		w.and("(a.org IN list(?) OR ? IN (a.pastoral, iif(?, a.lead, NULL)))",
 			list(a.affairs(ctx).Orgs), a.me.Person, a.coordinates())
 	case org != "":
-		w.and("a.org IN (SELECT value FROM json_each(?))", list(a.orgCodes(org)))
+		w.and("a.org IN list(?)", list(a.orgCodes(org)))
 	}
 }
 
@@ -89,7 +89,7 @@ func (a *asking) bedsNeeded(ctx context.Context, end core.Date, known []today.Jo
 	}
 	stored, err := collect(ctx, a, `SELECT a.id, a.org, g.cause, g.starts, g.ends, g.every
 		FROM `+openGaps+` AND g.kind = {gap: bed} AND g.holds <= ?1 AND g.held > ?1 AND (g.starts < ?2 OR g.shows <= ?1)
-		AND g.arrival NOT IN (SELECT value FROM json_each(?3)) ORDER BY g.arrival, g.place`,
+		AND g.arrival NOT IN list(?3) ORDER BY g.arrival, g.place`,
 		[]any{a.now, end, list(rowsOfJourneys(known))}, func(g *today.Gap) []any {
 			return []any{&g.Arrival, &g.Org, &g.Cause, &g.Nights.From, &g.Nights.To, &g.All}
 		})

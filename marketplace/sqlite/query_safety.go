@@ -36,7 +36,7 @@ func (a *asking) stoppedRooms(ctx context.Context) (map[int64]bool, error) {
 		return known.rooms, nil
 	}
 	rooms := map[int64]bool{}
-	err = a.each(ctx, roomsInFilter, filterArgs(filter), func(scan scanner) error {
+	err = a.each(ctx, roomsInFilter, filterParams(filter).Args(), func(scan scanner) error {
 		var row int64
 		err := scan(&row)
 		rooms[row] = true
@@ -59,7 +59,7 @@ func (a *asking) anyStopped(ctx context.Context, query string, args ...any) (boo
 }
 
 func (a *asking) isStopped(ctx context.Context, room core.ID) (bool, error) {
-	return a.anyStopped(ctx, "SELECT "+numberOf, room)
+	return a.anyStopped(ctx, "SELECT record(?)", room)
 }
 
 // keptFrom returns the people who are kept from a guest. Only other leads and coordinators are told.

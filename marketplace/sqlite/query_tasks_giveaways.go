@@ -41,12 +41,12 @@ func (a *asking) readGiveaways(ctx context.Context, rows *today.Rows) error {
 
 // editableListings puts the user's own rooms first, then other homes. The oldest come first, so that a new room ends no task.
 func (a *asking) editableListings(ctx context.Context) ([]listingWords, error) {
-	const query = `SELECT r.id, r.home, r.supply = ?3, group_concat(t.value, char(10)), r.sealed
+	const query = `SELECT r.id, r.home, r.supply = :supplyHome, group_concat(t.value, char(10)), r.sealed
 		FROM room r CROSS JOIN text t ON t.entry = r.text_entry
-		WHERE r.room IN (SELECT room FROM room WHERE host = ?1
-			UNION ALL SELECT room FROM room WHERE host_org IN (SELECT value FROM json_each(?2)) AND host IS NULL)
-		AND r.state <> {room: retired} GROUP BY r.room ORDER BY r.host IS NULL, r.supply <> ?3, r.room`
-	return collect(ctx, a, query, []any{a.me.Person, list(a.affairs(ctx).Orgs), core.SupplyHome},
+		WHERE r.room IN (SELECT room FROM room WHERE host = :me
+			UNION ALL SELECT room FROM room WHERE host_org IN list(:trusts) AND host IS NULL)
+		AND r.state <> {room: retired} GROUP BY r.room ORDER BY r.host IS NULL, r.supply <> :supplyHome, r.room`
+	return collect(ctx, a, query, params{"me": a.me.Person, "trusts": list(a.affairs(ctx).Orgs), "supplyHome": core.SupplyHome}.Args(),
 		func(l *listingWords) []any { return []any{&l.room, &l.home, &l.isHome, &l.text, &l.sealed} })
 }
 

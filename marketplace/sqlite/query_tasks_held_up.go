@@ -30,12 +30,11 @@ func (a *asking) readHeldUp(ctx context.Context, rows *today.Rows) error {
 		return err
 	}
 	for _, id := range faulty {
-		held, err := collect(ctx, a, `SELECT `+undoneColumns+`, d.key, d.id IN (SELECT device FROM fork)
-			FROM device d CROSS JOIN booking b CROSS JOIN room r ON r.room = b.room
-			WHERE d.key = ?1 AND b.state IN ({booking: requested, accepted, confirmed, arrived}) AND b.ends >= ?2
-				AND (r.keeper = d.key AND b.state = {booking: requested} AND (b.deadline = 0 OR b.deadline >= ?3)
+		held, err := collectRows(ctx, a, heldUpColumns, `FROM device d CROSS JOIN booking b CROSS JOIN room r ON r.room = b.room
+			WHERE d.key = :id AND b.state IN ({booking: requested, accepted, confirmed, arrived}) AND b.ends >= :today
+				AND (r.keeper = d.key AND b.state = {booking: requested} AND (b.deadline = 0 OR b.deadline >= :now)
 				OR EXISTS (SELECT 1 FROM entry e WHERE e.aggregate = b.room AND e.id >> 40 = d.id AND `+entryAhead+` AND instr(e.body, b.id)))`,
-			[]any{id, a.now.Date(), a.now}, func(h *today.HeldUp) []any { return append(undoneFields(&h.Snapshot), &h.Device, &h.Forked) })
+			params{"id": id, "today": a.today, "now": a.now}.Args())
 		if err != nil {
 			return err
 		}
@@ -43,4 +42,8 @@ func (a *asking) readHeldUp(ctx context.Context, rows *today.Rows) error {
 	}
 	rows.Computer.Ahead, err = a.unrepaired(ctx, devicesAhead)
 	return err
+}
+
+func heldUpColumns(h *today.HeldUp) []column {
+	return append(undoneColumns(&h.Snapshot), column{"d.key", &h.Device}, column{"d.id IN (SELECT device FROM fork)", &h.Forked})
 }

@@ -13,9 +13,9 @@ import (
 func (a *asking) readUnreadyRooms(ctx context.Context, rows *today.Rows) (err error) {
 	rows.Unready, err = collect(ctx, a, `SELECT r.id, r.host, r.host_org, r.home IS NULL, r.safety_dated = 0, min(b.starts), b.id, b.arrival
 		FROM booking b INDEXED BY booking_state CROSS JOIN room r ON r.room = b.room
-		WHERE b.state IN ({booking: confirmed, arrived}) AND b.ends > ?3 AND (r.home IS NULL OR r.safety_dated = 0)
-		AND (b.guest_org IN `+myTrusts+` OR r.host IN `+myPeople+` OR r.host IS NULL AND r.host_org IN `+myTrusts+`)
-		GROUP BY r.room`, a.withAffairs(ctx, a.today), func(r *today.UnreadyRoom) []any {
+		WHERE b.state IN ({booking: confirmed, arrived}) AND b.ends > :today AND (r.home IS NULL OR r.safety_dated = 0)
+		AND (b.guest_org IN list(:trusts) OR r.host IN ids(:people) OR r.host IS NULL AND r.host_org IN list(:trusts))
+		GROUP BY r.room`, params{"people": list(a.affairs(ctx).People), "trusts": list(a.affairs(ctx).Orgs), "today": a.today}.Args(), func(r *today.UnreadyRoom) []any {
 		return []any{&r.Room, &r.Host, &r.HostOrg, &r.Address, &r.SafetyDates, &r.From, &r.Booking, &r.Arrival}
 	})
 	return err
@@ -23,8 +23,12 @@ func (a *asking) readUnreadyRooms(ctx context.Context, rows *today.Rows) (err er
 
 func (a *asking) readWrongClaims(ctx context.Context, rows *today.Rows) (err error) {
 	rows.WrongClaims, err = collect(ctx, a, `SELECT id, host, owner FROM room INDEXED BY room_owner
-		WHERE owner IS NOT NULL AND host <> owner AND state NOT IN (?3, ?4) AND host_org IN `+myTrusts,
-		a.withAffairs(ctx, core.RoomSuspended, core.RoomRetired), func(c *today.WrongClaim) []any { return []any{&c.Room, &c.Host, &c.Owner} })
+		WHERE owner IS NOT NULL AND host <> owner AND state NOT IN (:roomSuspended, :roomRetired) AND host_org IN list(:trusts)`,
+		params{
+			"trusts":        list(a.affairs(ctx).Orgs),
+			"roomSuspended": core.RoomSuspended,
+			"roomRetired":   core.RoomRetired,
+		}.Args(), func(c *today.WrongClaim) []any { return []any{&c.Room, &c.Host, &c.Owner} })
 	return err
 }
 
@@ -40,7 +44,7 @@ func (a *asking) readAwaitedHosts(ctx context.Context, rows *today.Rows) error {
 			continue
 		}
 		seen[f.Room] = true
-		if waits, err := one(ctx, a, "SELECT 1 FROM room WHERE owner IS NULL AND room = "+numberOf, []any{f.Room}, nil); err != nil {
+		if waits, err := one(ctx, a, "SELECT 1 FROM room WHERE owner IS NULL AND room = record(?)", []any{f.Room}, nil); err != nil {
 			return err
 		} else if !waits {
 			continue

@@ -72,7 +72,7 @@ func (a *asking) fillEndedLog(ctx context.Context, l *today.EndedLog) (err error
 func (a *asking) timeOfEntry(ctx context.Context, device core.DeviceID, seq uint64) (core.Instant, error) {
 	var clock core.Clock
 	_, err := one(ctx, a, "SELECT e.clock FROM device d CROSS JOIN entry e ON e.id = d.id << 40 | :seq WHERE d.key = :device",
-		[]any{seq, device}, &clock)
+		params{"seq": seq, "device": device}.Args(), &clock)
 	return clock.Instant(), err
 }
 

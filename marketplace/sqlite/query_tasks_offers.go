@@ -32,7 +32,7 @@ func (a *asking) readUnfinishedRooms(ctx context.Context, rows *today.Rows) erro
 		rows.Unfinished = append(rows.Unfinished, room)
 	}
 	rows.Unclaimed, err = a.ids(ctx, `SELECT b.id FROM room r INDEXED BY room_owner CROSS JOIN booking b ON b.room = r.room
-		WHERE r.owner = ?1 AND r.host IS NULL AND b.state = {booking: requested} AND b.deadline >= ?2 AND b.consent_at = 0`, a.me.Person, a.now)
+		WHERE r.owner = :me AND r.host IS NULL AND b.state = {booking: requested} AND b.deadline >= :now AND b.consent_at = 0`, params{"me": a.me.Person, "now": a.now})
 	return err
 }
 
@@ -43,7 +43,7 @@ func (a *asking) readOfferedRooms(ctx context.Context, rows *today.Rows) (err er
 	}
 	var w where
 	w.and(`r.room IN (SELECT room FROM room INDEXED BY room_offered WHERE offered_at > 0 AND offered_at > ?
-		AND state IN ({room: draft, live}) AND host_left = 0 AND host <> ? AND host_org IN (SELECT value FROM json_each(?)))`,
+		AND state IN ({room: draft, live}) AND host_left = 0 AND host <> ? AND host_org IN list(?))`,
 		a.now-offeredDays*day, a.me.Person, list(orgs))
 	rows.Offered, err = a.rooms(ctx, w, mostOffered, 0)
 	if err != nil {
@@ -51,7 +51,7 @@ func (a *asking) readOfferedRooms(ctx context.Context, rows *today.Rows) (err er
 	}
 	var drafts where
 	drafts.and(`r.room IN (SELECT room FROM room INDEXED BY room_lapses WHERE state = {room: draft} AND host IS NULL
-		AND import_key IS NOT NULL AND host_left = 0 AND host_org IN (SELECT value FROM json_each(?)))`, list(orgs))
+		AND import_key IS NOT NULL AND host_left = 0 AND host_org IN list(?))`, list(orgs))
 	rows.ImportedDrafts, err = a.rooms(ctx, drafts, mostOffered, 0)
 	return err
 }

@@ -12,12 +12,6 @@ import (
 	"settle.example/settle/marketplace/today"
 )
 
-// The people and organisations that the user acts for, in a query whose arguments come from withAffairs.
-const (
-	myPeople = "(SELECT unhex(value) FROM json_each(?1))"
-	myTrusts = "(SELECT value FROM json_each(?2))"
-)
-
 func (a *asking) withAffairs(ctx context.Context, more ...any) []any {
 	return append([]any{list(a.affairs(ctx).People), list(a.affairs(ctx).Orgs)}, more...)
 }
@@ -33,40 +27,67 @@ const nightsAre = `iif(b.state = {booking: requested}, EXISTS (SELECT 1 FROM boo
 	AND z.starts < b.ends AND z.held_to > b.starts
 	AND NOT EXISTS (SELECT 1 FROM booking_person zp WHERE zp.booking = z.booking AND zp.arrival = b.arrival) AND z.state IN `
 
+func taskBookingColumns(b *today.Booking) []column {
+	return []column{
+		{"b.id", &b.ID},
+		{"b.arrival", &b.Arrival},
+		{"b.host", &b.Host},
+		{"b.host_org", &b.HostOrg},
+		{"b.guest_org", &b.GuestOrg},
+		{"b.state", &b.State},
+		{"b.starts", &b.Dates.From},
+		{"b.ends", &b.Dates.To},
+		{"b.arrived_on", &b.ArrivedOn},
+		{"b.left_on", &b.LeftOn},
+		{"b.deadline", &b.Deadline},
+		{"b.calendar_at", &b.PendingAt},
+		{"b.news_at", &b.NewsAt},
+		{"b.held_to > 0", &b.Held},
+		{"r.state = {room: suspended}", &b.Suspended},
+		{"r.host_left", &b.HostLeft},
+		{"r.home IS NOT NULL", &b.HasHome},
+		{"b.rtr_on IS NOT NULL", &b.NeedsCheck},
+		{"b.rtr_on", &b.OldestCheck},
+		{"b.disputed", &b.Disputed},
+		{`iif(b.state = {booking: accepted},
+				EXISTS (SELECT 1 FROM aggregate g CROSS JOIN call c ON c.arrival = g.id WHERE g.subject = b.arrival), 0)`, &b.InCall},
+		{overtaken, &b.Overtaken},
+		{`iif(b.state = {booking: arrived}, EXISTS (SELECT 1 FROM booking_person p CROSS JOIN aggregate g ON g.subject = p.arrival
+				CROSS JOIN arrival v ON v.arrival = g.id WHERE p.booking = b.booking AND p.left_on IS NULL AND v.closed), 0)`, &b.GuestClosed},
+		{"r.id", &b.Room},
+		{"b.owner", &b.Owner},
+		{"b.people > 1", &b.Shared},
+	}
+}
+
 func (a *asking) readBookings(ctx context.Context, rows *today.Rows) (err error) {
 	soon := a.today + max(bookings.RightToRentWindow(a.today), guests.BedAhead)
 	correctable := a.today - 2*365
-	rows.Bookings, err = collect(ctx, a, `SELECT b.id, b.arrival, b.host, b.host_org, b.guest_org, b.state, b.starts, b.ends,
-			b.arrived_on, b.left_on, b.deadline, b.calendar_at, b.news_at, b.held_to > 0, r.state = {room: suspended}, r.host_left,
-			r.home IS NOT NULL, b.rtr_on IS NOT NULL, b.rtr_on, b.disputed, iif(b.state = {booking: accepted},
-				EXISTS (SELECT 1 FROM aggregate g CROSS JOIN call c ON c.arrival = g.id WHERE g.subject = b.arrival), 0), `+overtaken+`,
-			iif(b.state = {booking: arrived}, EXISTS (SELECT 1 FROM booking_person p CROSS JOIN aggregate g ON g.subject = p.arrival
-				CROSS JOIN arrival v ON v.arrival = g.id WHERE p.booking = b.booking AND p.left_on IS NULL AND v.closed), 0),
-			r.id, b.owner, b.people > 1
-		FROM booking b CROSS JOIN room r ON r.room = b.room WHERE b.booking IN (
+	rows.Bookings, err = collectRows(ctx, a, taskBookingColumns, `FROM booking b CROSS JOIN room r ON r.room = b.room WHERE b.booking IN (
 			SELECT booking FROM booking WHERE state IN ({booking: requested, accepted})
-				AND (deadline >= ?3 OR held_to > 0 OR consent_at > 0 OR arrived_on > 0)
-			UNION ALL SELECT booking FROM booking WHERE state = {booking: confirmed} AND starts <= ?4
+				AND (deadline >= :now OR held_to > 0 OR consent_at > 0 OR arrived_on > 0)
+			UNION ALL SELECT booking FROM booking WHERE state = {booking: confirmed} AND starts <= :soon
 			UNION ALL SELECT booking FROM booking WHERE state IN ({booking: arrived, conflict})
 			UNION ALL SELECT booking FROM booking WHERE state IN ({booking: expired, cancelled, no_show}) AND arrived_on > 0 AND left_on = 0
-			UNION ALL SELECT booking FROM booking WHERE news_at > 0 AND news_at > ?5
-			UNION ALL SELECT booking FROM booking WHERE calendar_at > 0 AND ends > ?7
+			UNION ALL SELECT booking FROM booking WHERE news_at > 0 AND news_at > :since
+			UNION ALL SELECT booking FROM booking WHERE calendar_at > 0 AND ends > :correctable
 			UNION ALL SELECT booking FROM booking WHERE state IN ({booking: cancelled, withdrawn, no_show, ended_early, moved})
-				AND starts > ?7 AND held_to > max(left_on, ?3 / 86400)
-			UNION ALL SELECT booking FROM booking WHERE disputed AND arrived_on > ?7
-			UNION ALL SELECT booking FROM change WHERE state = {change: open} AND deadline >= ?3
-			UNION ALL SELECT booking FROM room x CROSS JOIN booking y ON y.room = x.room WHERE x.host = ?6
+				AND starts > :correctable AND held_to > max(left_on, :now / 86400)
+			UNION ALL SELECT booking FROM booking WHERE disputed AND arrived_on > :correctable
+			UNION ALL SELECT booking FROM change WHERE state = {change: open} AND deadline >= :now
+			UNION ALL SELECT booking FROM room x CROSS JOIN booking y ON y.room = x.room WHERE x.host = :me
 				AND (x.state = {room: suspended} OR y.state = {booking: confirmed}))
-		AND (b.guest_org IN `+myTrusts+` OR b.host IN `+myPeople+` OR b.host IS NULL AND b.host_org IN `+myTrusts+`
+		AND (b.guest_org IN list(:trusts) OR b.host IN ids(:people) OR b.host IS NULL AND b.host_org IN list(:trusts)
 			OR b.calendar_at > 0) ORDER BY b.news_at DESC`,
-		a.withAffairs(ctx, a.now, soon, a.now-today.NewsDays*day, a.me.Person, correctable), func(b *today.Booking) []any {
-			return []any{
-				&b.ID, &b.Arrival, &b.Host, &b.HostOrg, &b.GuestOrg, &b.State, &b.Dates.From, &b.Dates.To,
-				&b.ArrivedOn, &b.LeftOn, &b.Deadline, &b.PendingAt, &b.NewsAt, &b.Held, &b.Suspended, &b.HostLeft,
-				&b.HasHome, &b.NeedsCheck, &b.OldestCheck, &b.Disputed, &b.InCall, &b.Overtaken, &b.GuestClosed,
-				&b.Room, &b.Owner, &b.Shared,
-			}
-		})
+		params{
+			"people":      list(a.affairs(ctx).People),
+			"trusts":      list(a.affairs(ctx).Orgs),
+			"now":         a.now,
+			"soon":        soon,
+			"since":       a.now - today.NewsDays*day,
+			"me":          a.me.Person,
+			"correctable": correctable,
+		}.Args())
 	if err != nil {
 		return err
 	}
@@ -90,19 +111,32 @@ func (a *asking) readBookings(ctx context.Context, rows *today.Rows) (err error)
 	return err
 }
 
+func taskPairingColumns(p *today.Pairing) []column {
+	return []column{
+		{"p.id", &p.ID},
+		{"p.arrival", &p.Arrival},
+		{"o.volunteer", &p.Volunteer},
+		{"o.kind", &p.Kind},
+		{"p.state", &p.State},
+		{"p.at", &p.At},
+		{"p.deadline", &p.Deadline},
+		{calledOffAt, &p.CalledOff},
+		{"o.volunteer_left", &p.VolunteerLeft},
+		{`iif(p.called_off > 0, EXISTS (SELECT 1 FROM pairing n WHERE n.offer = p.offer AND n.arrival = p.arrival
+				AND n.id <> p.id AND n.asked_at >= p.called_off AND n.state IN ({pairing: accepted, done})), 0)`, &p.AcceptedAgain},
+		{"o.id", &p.Offer},
+		{"p.asked_at", &p.Asked},
+		{"p.reason", &p.Reason},
+		{"p.consent_at > 0", &p.Consented},
+		{"p.noted_at > 0", &p.Noted},
+		{turnHours, &p.TurnHours},
+	}
+}
+
 func (a *asking) readPairings(ctx context.Context, rows *today.Rows) (err error) {
-	rows.Pairings, err = collect(ctx, a, `SELECT p.id, p.arrival, o.volunteer, o.kind, p.state, p.at, p.deadline, `+calledOffAt+`,
-			o.volunteer_left, iif(p.called_off > 0, EXISTS (SELECT 1 FROM pairing n WHERE n.offer = p.offer AND n.arrival = p.arrival
-				AND n.id <> p.id AND n.asked_at >= p.called_off AND n.state IN ({pairing: accepted, done})), 0),
-			o.id, p.asked_at, p.reason, p.consent_at > 0, p.noted_at > 0, `+turnHours+`
-		FROM offer o JOIN pairing p ON p.offer = o.offer
-		WHERE o.volunteer IN `+myPeople+` AND (p.state = {pairing: accepted} OR max(p.deadline, p.at, p.called_off, p.finished_on * 86400) > ?3)`,
-		a.withAffairs(ctx, a.now-today.NewsDays*day), func(p *today.Pairing) []any {
-			return []any{
-				&p.ID, &p.Arrival, &p.Volunteer, &p.Kind, &p.State, &p.At, &p.Deadline, &p.CalledOff, &p.VolunteerLeft, &p.AcceptedAgain,
-				&p.Offer, &p.Asked, &p.Reason, &p.Consented, &p.Noted, &p.TurnHours,
-			}
-		})
+	rows.Pairings, err = collectRows(ctx, a, taskPairingColumns, `FROM offer o JOIN pairing p ON p.offer = o.offer
+		WHERE o.volunteer IN ids(:people) AND (p.state = {pairing: accepted} OR max(p.deadline, p.at, p.called_off, p.finished_on * 86400) > :since)`,
+		params{"people": list(a.affairs(ctx).People), "since": a.now - today.NewsDays*day}.Args())
 	return err
 }
 
@@ -115,8 +149,8 @@ func (a *asking) listingsWithProblems(ctx context.Context, every bool) (all []to
 	const (
 		columns = "SELECT r.id, r.host_org, r.area, r.included, r.week, r.lapses FROM "
 		own     = " WHERE r.state = {room: live} AND r.host = ?3 AND "
-		managed = " WHERE r.state = {room: live} AND (r.host IS NULL AND r.host_org IN " + myTrusts +
-			" OR r.host <> ?3 AND r.host IN " + myPeople + " AND r.host_left = 0) AND "
+		managed = " WHERE r.state = {room: live} AND (r.host IS NULL AND r.host_org IN list(?2)" +
+			" OR r.host <> ?3 AND r.host IN ids(?1) AND r.host_left = 0) AND "
 		byHost = "room r INDEXED BY room_host"
 	)
 	fields := func(r *today.Listing) []any {
@@ -157,14 +191,19 @@ func (a *asking) listingsWithProblems(ctx context.Context, every bool) (all []to
 // readChecks reads the user's rooms whose safety checks expire soon, and their guests' rooms whose checks have expired.
 func (a *asking) readChecks(ctx context.Context, rows *today.Rows) (err error) {
 	const booked = `SELECT 1 FROM booking b WHERE b.room = r.room
-		AND (b.state = {booking: arrived} OR b.state IN ({booking: accepted, confirmed}) AND b.ends > ?3)`
+		AND (b.state = {booking: arrived} OR b.state IN ({booking: accepted, confirmed}) AND b.ends > :today)`
 	rows.Checks, err = collect(ctx, a, `SELECT r.id, r.host, r.host_org, r.checked_until,
 			EXISTS (`+booked+` AND b.state = {booking: arrived}) FROM room r
-		WHERE r.checked_until > 0 AND r.checked_until <= ?3 + ?4 AND (r.state = {room: live} OR EXISTS (`+booked+`))
+		WHERE r.checked_until > 0 AND r.checked_until <= :today + :checkDays AND (r.state = {room: live} OR EXISTS (`+booked+`))
 		AND (r.host_left = 0 OR EXISTS (`+booked+` AND b.state = {booking: arrived}))
-		AND (r.host IN `+myPeople+` OR r.host IS NULL AND r.host_org IN `+myTrusts+`
-			OR r.checked_until < ?3 AND EXISTS (`+booked+` AND b.guest_org IN `+myTrusts+`))`,
-		a.withAffairs(ctx, a.today, rooms.SafetyCheckAhead), func(c *today.ExpiringCheck) []any {
+		AND (r.host IN ids(:people) OR r.host IS NULL AND r.host_org IN list(:trusts)
+			OR r.checked_until < :today AND EXISTS (`+booked+` AND b.guest_org IN list(:trusts)))`,
+		params{
+			"people":    list(a.affairs(ctx).People),
+			"trusts":    list(a.affairs(ctx).Orgs),
+			"today":     a.today,
+			"checkDays": rooms.SafetyCheckAhead,
+		}.Args(), func(c *today.ExpiringCheck) []any {
 			return []any{&c.Room, &c.Host, &c.HostOrg, &c.Until, &c.Occupied}
 		})
 	return err
@@ -197,9 +236,13 @@ func (a *asking) readLodgers(ctx context.Context, rows *today.Rows) (err error) 
 	}
 	rows.Lodgers, err = collect(ctx, a, `SELECT DISTINCT n.id, ifnull(b.host, b.owner), n.lead, n.pastoral, n.org
 		FROM booking b CROSS JOIN booking_person p ON p.booking = b.booking CROSS JOIN arrival n ON n.id = p.arrival
-		WHERE b.state IN ({booking: confirmed, arrived}) AND b.ends >= ?3 AND ifnull(b.host, b.owner) IS NOT NULL
-			AND p.left_on IS NULL AND n.closed = 0 AND (?4 OR n.org IN `+myTrusts+`)`,
-		a.withAffairs(ctx, a.today, a.me.Roles.Has(core.RoleCoordinator)),
+		WHERE b.state IN ({booking: confirmed, arrived}) AND b.ends >= :today AND ifnull(b.host, b.owner) IS NOT NULL
+			AND p.left_on IS NULL AND n.closed = 0 AND (:isCoordinator OR n.org IN list(:trusts))`,
+		params{
+			"trusts":        list(a.affairs(ctx).Orgs),
+			"today":         a.today,
+			"isCoordinator": a.me.Roles.Has(core.RoleCoordinator),
+		}.Args(),
 		func(l *today.Lodger) []any { return []any{&l.Arrival, &l.Host, &l.Lead, &l.Pastoral, &l.Org} })
 	if err != nil {
 		return err
@@ -221,16 +264,25 @@ func (a *asking) lodgersOfPastoralContacts(ctx context.Context) ([]today.Lodger,
 		FROM arrival n CROSS JOIN booking_person p ON p.arrival = n.id CROSS JOIN booking b ON b.booking = p.booking
 		WHERE n.pastoral IS NOT NULL AND n.pastoral = ifnull(b.host, b.owner) AND b.confirmed_at > 0
 			AND (b.arrived_on > 0 OR b.ended_at = 0 OR b.ended_at / 86400 > b.starts)
-			AND n.at >= ?3 AND n.closed = 0 AND (?4 OR n.org IN `+myTrusts+`)`,
-		a.withAffairs(ctx, startOf(a.today-guests.JourneyLasts), a.me.Roles.Has(core.RoleCoordinator)),
+			AND n.at >= :landedSince AND n.closed = 0 AND (:isCoordinator OR n.org IN list(:trusts))`,
+		params{
+			"trusts":        list(a.affairs(ctx).Orgs),
+			"landedSince":   startOf(a.today - guests.JourneyLasts),
+			"isCoordinator": a.me.Roles.Has(core.RoleCoordinator),
+		}.Args(),
 		func(l *today.Lodger) []any { return []any{&l.Arrival, &l.Host, &l.Lead, &l.Org} })
 }
 
 // readLandings reads who lands from the start of today until 06:00 tomorrow.
 func (a *asking) readLandings(ctx context.Context, rows *today.Rows) (err error) {
-	rows.Landings, err = collect(ctx, a, `SELECT id, at FROM arrival WHERE at >= ?3 AND at < ?4 AND closed = 0
-		AND (org IN `+myTrusts+` OR pastoral = ?5) ORDER BY at, id`,
-		a.withAffairs(ctx, startOf(a.today), startOf(a.today+1)+day/4, a.me.Person),
+	rows.Landings, err = collect(ctx, a, `SELECT id, at FROM arrival WHERE at >= :midnight AND at < :tomorrowAtSix AND closed = 0
+		AND (org IN list(:trusts) OR pastoral = :me) ORDER BY at, id`,
+		params{
+			"trusts":        list(a.affairs(ctx).Orgs),
+			"midnight":      startOf(a.today),
+			"tomorrowAtSix": startOf(a.today+1) + day/4,
+			"me":            a.me.Person,
+		}.Args(),
 		func(l *today.Landing) []any { return []any{&l.Arrival, &l.At} })
 	rows.Landings = slices.DeleteFunc(rows.Landings, func(l today.Landing) bool { return slices.Contains(a.guestsGone, l.Arrival) })
 	return err
@@ -239,7 +291,7 @@ func (a *asking) readLandings(ctx context.Context, rows *today.Rows) (err error)
 func (a *asking) readUnled(ctx context.Context, rows *today.Rows) (err error) {
 	if unled := a.affairs(ctx).Unled; len(unled) > 0 {
 		rows.Unled, err = collect(ctx, a, `SELECT org, count(*), min(at) FROM arrival
-			WHERE closed = 0 AND at >= ? AND (at > ? OR at = ?) AND org IN (SELECT value FROM json_each(?)) GROUP BY org`,
+			WHERE closed = 0 AND at >= ? AND (at > ? OR at = ?) AND org IN list(?) GROUP BY org`,
 			[]any{startOf(a.today), a.now, core.LandingOn(a.today), list(unled)}, func(u *today.UnledOrg) []any { return []any{&u.Org, &u.Arrivals, &u.First} })
 	}
 	return err

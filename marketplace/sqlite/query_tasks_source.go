@@ -88,7 +88,7 @@ func (s *taskSource) RoomTitle(id core.ID) string {
 	var host core.ID
 	s.lookUp(`SELECT t.value, r.outcode, ifnull(r.host, r.owner)
 		FROM room r LEFT JOIN text t ON t.entry = r.text_entry AND t.field = {field: title}
-		WHERE r.room = `+numberOf, id, &title, &outcode, &host)
+		WHERE r.room = record(?)`, id, &title, &outcode, &host)
 	name, err := s.a.roomName(s.ctx, title, outcode, host)
 	s.keep(err)
 	return name
@@ -108,7 +108,7 @@ func (s *taskSource) GuestName(agreement, arrival core.ID) string {
 func (s *taskSource) Entered(id core.ID) core.Instant {
 	var first core.Clock
 	s.lookUp(`SELECT coalesce((SELECT clock FROM entry WHERE id = (`+requestEntry+`)),
-		(SELECT min(clock) FROM entry WHERE aggregate = (SELECT id FROM aggregate WHERE subject = ?1)))`, id, &first)
+		(SELECT min(clock) FROM entry WHERE aggregate = record(?1)))`, id, &first)
 	return first.Instant()
 }
 
@@ -122,7 +122,7 @@ func (s *taskSource) Party(b *core.Booking) ([]string, core.Needs) {
 
 func (s *taskSource) ArrivalRow(id core.ID) guests.ArrivalRow {
 	var row int64
-	s.lookUp("SELECT "+numberOf, id, &row)
+	s.lookUp("SELECT record(?)", id, &row)
 	rows, err := s.a.arrivals(s.ctx, []int64{row})
 	if s.keep(err); len(rows) == 0 {
 		return guests.ArrivalRow{}

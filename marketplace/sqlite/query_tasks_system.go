@@ -114,7 +114,7 @@ func (a *asking) readMembers(ctx context.Context, rows *today.Rows) (err error) 
 // Membership never depends on a witness, so they are void.
 func (a *asking) voidEntries(ctx context.Context) (all []today.VoidEntry, err error) {
 	void, err := entriesWhere(ctx, a.querier, `aggregate IN (SELECT id FROM aggregate WHERE subject = ?)
-		AND outcome <> {outcome: applied} AND why = 'revoked' AND (clock >> 16) / 1000 >= ?`, a.sys.ID, a.now-today.LeftOutDays*day)
+		AND outcome <> {outcome: applied} AND why = 'revoked' AND instant(clock) >= ?`, a.sys.ID, a.now-today.LeftOutDays*day)
 	for _, e := range void {
 		v := today.VoidEntry{Entry: e.entry}
 		switch f := v.Fact.(type) {
@@ -143,7 +143,7 @@ func (a *asking) invitee(ctx context.Context, e *core.Entry) (string, error) {
 // outsiders finds devices whose work has no effect, because their inviter was removed or another device was chosen
 // for their invitation.
 func (a *asking) outsiders(ctx context.Context) ([]today.Outsider, error) {
-	devices, err := a.devices(ctx, `SELECT key FROM device WHERE (clock >> 16) / 1000 > ? AND (SELECT outcome FROM entry WHERE id = device.id << 40 | 1) <> 0
+	devices, err := a.devices(ctx, `SELECT key FROM device WHERE instant(clock) > ? AND (SELECT outcome FROM entry WHERE id = device.id << 40 | 1) <> 0
 		AND EXISTS (SELECT 1 FROM entry CROSS JOIN aggregate ON aggregate.id = entry.aggregate
 			WHERE entry.id BETWEEN device.id << 40 AND (device.id << 40 | device.seq) AND aggregate.kind <> {aggregate: system}) ORDER BY key`, a.now-today.LeftOutDays*day)
 	if err != nil || len(devices) == 0 {
@@ -218,12 +218,18 @@ func (a *asking) readSetup(ctx context.Context, rows *today.Rows) error {
 	}
 	var hidden string
 	_, err := one(ctx, a, `SELECT EXISTS (SELECT 1 FROM room), EXISTS (SELECT 1 FROM booking),
-		EXISTS (SELECT 1 FROM arrival WHERE ?1 OR org IN (SELECT value FROM json_each(?2))),
-		EXISTS (SELECT 1 FROM room WHERE host = ?3),
-		EXISTS (SELECT 1 FROM room WHERE host IS NULL AND owner = ?3 AND state <> {room: retired}),
-		EXISTS (SELECT 1 FROM offer WHERE volunteer = ?3),
-		(SELECT group_concat(key, ' ') FROM setting WHERE ?4 AND instr(key, ?5) = 1 AND value <> '')`,
-		[]any{a.me.Roles.Has(core.RoleCoordinator), list(a.affairs(ctx).Orgs), a.me.Person, a.me.Device == a.self, today.HideSetting("")},
+		EXISTS (SELECT 1 FROM arrival WHERE :isCoordinator OR org IN list(:trusts)),
+		EXISTS (SELECT 1 FROM room WHERE host = :me),
+		EXISTS (SELECT 1 FROM room WHERE host IS NULL AND owner = :me AND state <> {room: retired}),
+		EXISTS (SELECT 1 FROM offer WHERE volunteer = :me),
+		(SELECT group_concat(key, ' ') FROM setting WHERE :isOwner AND instr(key, :hiding) = 1 AND value <> '')`,
+		params{
+			"isCoordinator": a.me.Roles.Has(core.RoleCoordinator),
+			"trusts":        list(a.affairs(ctx).Orgs),
+			"me":            a.me.Person,
+			"isOwner":       a.me.Device == a.self,
+			"hiding":        today.HideSetting(""),
+		}.Args(),
 		&s.Rooms, &s.Bookings, &s.Arrivals, &s.OwnRooms, &s.RoomToClaim, &s.OwnOffers, &hidden)
 	s.Hidden = strings.Fields(hidden)
 	return err

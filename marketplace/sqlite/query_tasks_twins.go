@@ -13,7 +13,7 @@ import (
 // readTwins reads the overlapping bookings that a double import or a merge has left.
 func (a *asking) readTwins(ctx context.Context, rows *today.Rows) (err error) {
 	const overlap = ` AND b.state IN ({booking: accepted, confirmed, arrived}) AND c.state IN ({booking: accepted, confirmed, arrived})
-		AND b.ends > ?1 AND c.starts < b.ends AND b.starts < c.ends AND b.guest_org IN (SELECT value FROM json_each(?2))`
+		AND b.ends > :today AND c.starts < b.ends AND b.starts < c.ends AND b.guest_org IN list(:trusts)`
 	rows.Twins, err = collect(ctx, a, `SELECT b.id, c.id, 0, 0 FROM booking b CROSS JOIN room x ON x.room = b.room
 			CROSS JOIN room y INDEXED BY room_import ON y.import_key = x.import_key CROSS JOIN booking c ON c.room = y.room
 			WHERE y.room <> x.room AND y.outcode = x.outcode AND (x.state <> {room: live} OR y.state <> {room: live} OR x.owner = y.owner)`+overlap+`
@@ -25,7 +25,7 @@ func (a *asking) readTwins(ctx context.Context, rows *today.Rows) (err error) {
 			CROSS JOIN arrival x ON x.arrival = g.id CROSS JOIN arrival y INDEXED BY arrival_import ON y.import_key = x.import_key
 			CROSS JOIN booking_person p ON p.arrival = y.id CROSS JOIN booking c ON c.booking = p.booking
 			WHERE y.id < x.id AND c.booking <> b.booking`+overlap,
-		[]any{a.today, list(a.affairs(ctx).Orgs)}, func(t *today.Twin) []any { return []any{&t.Booking, &t.Other, &t.SameGuest, &t.SameBed} })
+		params{"today": a.today, "trusts": list(a.affairs(ctx).Orgs)}.Args(), func(t *today.Twin) []any { return []any{&t.Booking, &t.Other, &t.SameGuest, &t.SameBed} })
 	return err
 }
 
@@ -40,12 +40,12 @@ func (a *asking) readMaybeTwins(ctx context.Context, rows *today.Rows) error {
 	pairs, err := collect(ctx, a, `SELECT b.id, c.id FROM room x CROSS JOIN booking b ON b.room = x.room
 			CROSS JOIN room y ON y.host = ifnull(x.host, x.owner) OR y.host IS NULL AND y.owner = ifnull(x.host, x.owner)
 			CROSS JOIN booking c ON c.room = y.room
-		WHERE ifnull(x.host, x.owner) IN (SELECT unhex(value) FROM json_each(?3)) AND y.room <> x.room
+		WHERE ifnull(x.host, x.owner) IN ids(:hosts) AND y.room <> x.room
 			AND b.state IN ({booking: confirmed, arrived}) AND c.state IN ({booking: confirmed, arrived})
 			AND {booking: confirmed} IN (b.state, c.state) AND b.arrival <> c.arrival
-			AND min(b.ends, c.ends) > max(b.starts, c.starts, ?1) AND b.guest_org IN (SELECT value FROM json_each(?2))
+			AND min(b.ends, c.ends) > max(b.starts, c.starts, :today) AND b.guest_org IN list(:trusts)
 		ORDER BY c.starts, c.id`,
-		[]any{a.today, list(a.affairs(ctx).Orgs), list(hosts)}, func(t *today.Twin) []any { return []any{&t.Booking, &t.Other} })
+		params{"today": a.today, "trusts": list(a.affairs(ctx).Orgs), "hosts": list(hosts)}.Args(), func(t *today.Twin) []any { return []any{&t.Booking, &t.Other} })
 	v := trialView(index)
 	for _, pair := range pairs {
 		room, err := v.RoomOfBooking(pair.Booking)

@@ -14,12 +14,12 @@ const otherBookings = `booking_person p CROSS JOIN booking n ON n.booking = p.bo
 // mayBeUncounted selects the bookings since ?4 that were ended, replaced or postponed after their first night. ?3 is today.
 // A change does not keep the dates that it replaced. But a new first night is never past, so its answer is due within
 // days of that night, and the guest will have landed before it.
-const mayBeUncounted = `SELECT booking FROM booking WHERE state IN ({booking: cancelled, moved}) AND starts > ?4 AND arrived_on = 0
+const mayBeUncounted = `SELECT booking FROM booking WHERE state IN ({booking: cancelled, moved}) AND starts > :yearAgo AND arrived_on = 0
 		AND ended_at + 3600 >= (starts + 1) * 86400
-	UNION ALL SELECT booking FROM booking b WHERE state = {booking: confirmed} AND starts > ?4 AND starts < ?3 AND people = 1
+	UNION ALL SELECT booking FROM booking b WHERE state = {booking: confirmed} AND starts > :yearAgo AND starts < :today AND people = 1
 		AND EXISTS (SELECT 1 FROM ` + otherBookings + ` AND n.starts < b.ends AND n.starts >= b.starts AND n.confirmed_at >= b.confirmed_at)
 	UNION ALL SELECT b.booking FROM change c CROSS JOIN booking b ON b.booking = c.booking CROSS JOIN arrival g ON g.id = b.arrival
-		WHERE c.state = {change: in_effect} AND c.starts > ?4 AND c.deadline < (c.starts + 9) * 86400
+		WHERE c.state = {change: in_effect} AND c.starts > :yearAgo AND c.deadline < (c.starts + 9) * 86400
 			AND g.at < min(c.starts * 86400 + 6 * 3600, c.deadline)`
 
 // readUncounted reads the nights of the last year that the user's guests may have slept under such bookings. It follows
@@ -36,11 +36,11 @@ func (a *asking) readUncounted(ctx context.Context, rows *today.Rows) error {
 	}
 	found, err := collect(ctx, a, `SELECT b.id, b.arrival, b.guest_org, b.ended_at, (SELECT ifnull(min(n.starts), 0) FROM `+otherBookings+`
 			AND n.starts >= b.starts AND (n.state = {booking: confirmed} OR n.arrived_on <> n.left_on))
-		FROM booking b WHERE b.booking IN (`+mayBeUncounted+`) AND b.guest_org IN `+myTrusts+`
+		FROM booking b WHERE b.booking IN (`+mayBeUncounted+`) AND b.guest_org IN list(:trusts)
 			AND b.confirmed_at > 0 AND b.reinstated_until = 0 AND b.reason <> {reason: added_by_mistake} AND b.state <> {booking: no_show}
 			AND NOT EXISTS (SELECT 1 FROM `+otherBookings+` AND p.left_on IS NULL AND n.arrived_on BETWEEN 1 AND b.starts
 				AND iif(n.left_on > 0, n.left_on, n.ends) >= min(b.ends, iif(b.ended_at > 0, b.ended_at / 86400, b.ends)))
-		ORDER BY b.starts, b.id`, a.withAffairs(ctx, a.today, a.today-365),
+		ORDER BY b.starts, b.id`, params{"trusts": list(a.affairs(ctx).Orgs), "today": a.today, "yearAgo": a.today - 365}.Args(),
 		func(r *row) []any { return []any{&r.Booking, &r.guest, &r.org, &r.ended, &r.NextRoom} })
 	if err != nil {
 		return err
@@ -72,7 +72,7 @@ func (s *Store) MayHaveUndecidedStays(ctx context.Context) (found bool, _ error)
 		if err := a.readUncounted(ctx, &rows); err != nil {
 			return err
 		}
-		disputed, err := one(ctx, a, "SELECT 1 FROM booking WHERE disputed AND guest_org IN "+myTrusts, a.withAffairs(ctx), nil)
+		disputed, err := one(ctx, a, "SELECT 1 FROM booking WHERE disputed AND guest_org IN list(:trusts)", params{"trusts": list(a.affairs(ctx).Orgs)}.Args(), nil)
 		found = disputed || len(rows.Uncounted) > 0
 		return err
 	})

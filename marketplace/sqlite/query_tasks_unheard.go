@@ -27,9 +27,9 @@ func (a *asking) readCancellations(ctx context.Context, rows *today.Rows) error 
 		return nil
 	}
 	ended, err := collect(ctx, a, `SELECT id, ended_at FROM booking WHERE state = {booking: cancelled} AND ended_by = {side: host}
-			AND starts >= ?1 - 1
-		UNION ALL SELECT id, stopped_at FROM pairing WHERE stopped_at > 0 AND stopped_at <= ?2 + 86400 AND at > ?2 - 86400`,
-		[]any{a.today, a.now}, func(g *notice.Agreement) []any { return []any{&g.ID, &g.Since} })
+			AND starts >= :today - 1
+		UNION ALL SELECT id, stopped_at FROM pairing WHERE stopped_at > 0 AND stopped_at <= :now + 86400 AND at > :now - 86400`,
+		params{"today": a.today, "now": a.now}.Args(), func(g *notice.Agreement) []any { return []any{&g.ID, &g.Since} })
 	if err != nil {
 		return err
 	}
@@ -55,8 +55,8 @@ func (a *asking) readOwnAnswers(ctx context.Context, rows *today.Rows) error {
 	}
 	recently := a.now - today.NewsDays*day
 	own, err := entriesWhere(ctx, a.querier, `id BETWEEN :first AND :last AND outcome = {outcome: applied}
-		AND (id > :copied OR (clock >> 16) / 1000 > :recently)`,
-		rowID(log, 1), rowID(log, maxSeq), rowID(log, rows.Delivery.Copied), recently)
+		AND (id > :copied OR instant(clock) > :recently)`,
+		params{"first": rowID(log, 1), "last": rowID(log, maxSeq), "copied": rowID(log, rows.Delivery.Copied), "recently": recently})
 	if err != nil {
 		return err
 	}
@@ -84,7 +84,7 @@ func (a *asking) readOwnAnswers(ctx context.Context, rows *today.Rows) error {
 // addUnheard takes the ID of a booking, change or match.
 func (a *asking) addUnheard(ctx context.Context, about core.ID, u today.Unheard, entries []core.Ref, rows *today.Rows) error {
 	plans, err := a.stayPlans(ctx, `b.booking IN (SELECT booking FROM booking WHERE id = :about
-		UNION ALL SELECT booking FROM change WHERE id = :about)`, about)
+		UNION ALL SELECT booking FROM change WHERE id = :about)`, params{"about": about})
 	if err == nil && len(plans) == 0 {
 		plans, err = a.helpPlans(ctx, "p.id = ?", about)
 	}

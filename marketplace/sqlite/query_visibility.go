@@ -40,7 +40,7 @@ func (a *asking) requireShown(ctx context.Context, t visibility.Topic, only func
 }
 
 // supported selects the arrivals to whom someone gives pastoral support. Its arguments are that person and their old guests.
-const supported = "(SELECT v.id FROM arrival v WHERE v.pastoral = ? AND v.id NOT IN (SELECT unhex(value) FROM json_each(?)))"
+const supported = "(SELECT v.id FROM arrival v WHERE v.pastoral = ? AND v.id NOT IN ids(?))"
 
 // supports is [supported] for one arrival.
 func (a *asking) supports(guest *core.Arrival) bool {
@@ -50,12 +50,12 @@ func (a *asking) supports(guest *core.Arrival) bool {
 // onlyOwnArrivals limits the arrivals a to those whom the user supports.
 func (a *asking) onlyOwnArrivals(w *where) {
 	if !a.seesAll(visibility.Arrivals) {
-		w.and("a.pastoral = ? AND ? AND a.id NOT IN (SELECT unhex(value) FROM json_each(?))", a.me.Person, a.me.Roles != 0, list(a.guestsGone))
+		w.and("a.pastoral = ? AND ? AND a.id NOT IN ids(?)", a.me.Person, a.me.Roles != 0, list(a.guestsGone))
 	}
 }
 
 func (a *asking) requireArrival(ctx context.Context, id core.ID) error {
-	return a.requireShown(ctx, visibility.Arrivals, a.onlyOwnArrivals, "arrival a WHERE a.arrival = "+numberOf, id)
+	return a.requireShown(ctx, visibility.Arrivals, a.onlyOwnArrivals, "arrival a WHERE a.arrival = record(?)", id)
 }
 
 // shownPlans drops the plans of arrivals whom the user may not see, or all of them if that cannot be checked.
@@ -127,7 +127,7 @@ func (a *asking) ownListings(ctx context.Context, owner, forSupported string) (w
 		return w, nil
 	}
 	records, err := a.withDuplicates(ctx, a.me.Person)
-	w.and("("+owner+" IN (SELECT unhex(value) FROM json_each(?)) OR ? AND "+forSupported+")", records, a.me.Roles != 0, a.me.Person, list(a.guestsGone))
+	w.and("("+owner+" IN ids(?) OR ? AND "+forSupported+")", records, a.me.Roles != 0, a.me.Person, list(a.guestsGone))
 	return w, err
 }
 
@@ -141,7 +141,7 @@ func (a *asking) requireOwn(ctx context.Context, own func(context.Context) (wher
 }
 
 func (a *asking) requireOffer(ctx context.Context, id core.ID) error {
-	const from = "offer o WHERE o.offer = " + numberOf
+	const from = "offer o WHERE o.offer = record(?)"
 	if err := a.requireOwn(ctx, a.ownOffers, from, id); err != nil {
 		return err
 	}
@@ -161,7 +161,7 @@ func (a *asking) noOthersDrafts(w *where) {
 	if !a.seesAll(visibility.Drafts) {
 		w.and(`(r.state <> {room: draft} OR ifnull(r.host, r.owner) IS ?
 			OR EXISTS (SELECT 1 FROM booking WHERE room = r.room AND state <> {booking: draft})
-			OR (r.host IS NULL OR r.offered_at > 0) AND (? OR r.host_org IN (SELECT value FROM json_each(?))))`,
+			OR (r.host IS NULL OR r.offered_at > 0) AND (? OR r.host_org IN list(?)))`,
 			a.me.Person, a.me.Roles.Has(core.RoleCoordinator), list(a.myOrgs()))
 	}
 }
@@ -182,7 +182,7 @@ func (a *asking) shownRooms(ctx context.Context) (where, error) {
 }
 
 func (a *asking) requireRoom(ctx context.Context, id core.ID) error {
-	const from = "room r WHERE r.room = " + numberOf
+	const from = "room r WHERE r.room = record(?)"
 	if err := a.requireOwn(ctx, a.ownRooms, from, id); err != nil {
 		return err
 	}

@@ -562,6 +562,16 @@ CREATE TABLE statement (
 ) STRICT;
 CREATE INDEX statement_kind ON statement (kind, entry);
 
+-- Some statements in effect, under each record that they name. See recordsListedFor.
+CREATE TABLE naming (
+    statement INTEGER NOT NULL,
+    record    BLOB    NOT NULL,
+    kind      TEXT    NOT NULL,
+    entry     INTEGER NOT NULL,
+    PRIMARY KEY (statement, record)
+) STRICT, WITHOUT ROWID;
+CREATE INDEX naming_record ON naming (record, kind, entry);
+
 -- The statements about which computers need upgrading.
 CREATE TABLE version_seen (
     statement INTEGER PRIMARY KEY,

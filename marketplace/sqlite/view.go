@@ -103,7 +103,7 @@ func (v *view) BookedElsewhere(arrival core.ID, dates core.Range, except core.ID
 func (v *view) Imported(key [16]byte) (core.ID, error) { return imported(v.ctx, v.t, key) }
 
 func (v *view) History(subject core.ID) ([]*core.Entry, error) {
-	all, err := v.entries("aggregate = (SELECT id FROM aggregate WHERE subject = ?)", subject)
+	all, err := v.entries("aggregate = record(?)", subject)
 	if v.mask.hides(subject) {
 		all = slices.DeleteFunc(all, func(e *core.Entry) bool { return v.mask.later[e.Ref] })
 	}

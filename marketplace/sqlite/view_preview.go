@@ -27,7 +27,7 @@ func (v previewView) Next(n int) core.Ref {
 }
 
 func (v previewView) History(subject core.ID) ([]*core.Entry, error) {
-	stored, err := entriesWhere(v.ctx, v.a.querier, "aggregate = "+numberOf, subject)
+	stored, err := entriesWhere(v.ctx, v.a.querier, "aggregate = record(?)", subject)
 	all := foldable(stored)
 	if v.a.mask.hides(subject) {
 		all = slices.DeleteFunc(all, func(e *core.Entry) bool { return v.a.mask.later[e.Ref] })

@@ -29,7 +29,7 @@ func (c *Conn) Queue(in *Insert, row []any) error {
 		return err
 	}
 	if len(rows) == BatchSize*in.width {
-		err = c.step(in.many, rows)
+		err = c.execConverted(in.many, rows)
 		clear(rows) // release the values
 		rows = rows[:0]
 	}
@@ -45,7 +45,7 @@ func (c *Conn) FlushRows() error {
 			for i := range one {
 				one[i].Ordinal = i + 1
 			}
-			if err := c.step(in.one, one); err != nil {
+			if err := c.execConverted(in.one, one); err != nil {
 				return err
 			}
 		}

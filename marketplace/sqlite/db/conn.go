@@ -36,7 +36,8 @@ type Conn struct {
 // second one.
 type statement struct {
 	*sqlite3.SQLiteStmt
-	busy bool
+	names []string // of its parameters, if they have any
+	busy  bool
 }
 
 func newConn(dsn string) (*Conn, error) {
@@ -75,11 +76,15 @@ func (c *Conn) prepare(query string) (*statement, error) {
 	if ok && !kept.busy {
 		return kept, nil
 	}
-	s, err := c.c.Prepare(strings.ReplaceAll(Expand(query), "?", "+?"))
+	numbered, names, err := numberParameters(Expand(query))
 	if err != nil {
 		return nil, fmt.Errorf("prepare %q: %w", query, err)
 	}
-	stmt := &statement{SQLiteStmt: s.(*sqlite3.SQLiteStmt)}
+	s, err := c.c.Prepare(strings.ReplaceAll(numbered, "?", "+?"))
+	if err != nil {
+		return nil, fmt.Errorf("prepare %q: %w", query, err)
+	}
+	stmt := &statement{SQLiteStmt: s.(*sqlite3.SQLiteStmt), names: names}
 	if !ok {
 		c.stmts[query] = stmt
 	}
@@ -111,24 +116,33 @@ func (c *Conn) Script(statements string) error {
 
 // Exec runs a statement that has no rows.
 func (c *Conn) Exec(query string, args []any) error {
-	if err := c.bind(args); err != nil {
-		return err
-	}
-	return c.step(query, c.args)
-}
-
-// step runs a statement with converted arguments. It uses Query, for which the driver binds and steps in one cgo call.
-// Exec makes a call per argument, and a catch-up binds half a million.
-func (c *Conn) step(query string, args []driver.NamedValue) error {
 	s, err := c.prepare(query)
 	if err != nil {
 		return err
 	}
-	rows, err := s.QueryContext(context.Background(), args)
-	if err == nil {
-		err = rows.Close()
+	if err = c.bind(s, args); err == nil {
+		err = s.step(c.args)
 	}
 	return errors.Join(err, c.release(query, s))
+}
+
+// execConverted is Exec for arguments that have been converted already.
+func (c *Conn) execConverted(query string, args []driver.NamedValue) error {
+	s, err := c.prepare(query)
+	if err != nil {
+		return err
+	}
+	return errors.Join(s.step(args), c.release(query, s))
+}
+
+// step runs a statement that has no rows. It uses Query, for which the driver binds and steps in one cgo call. Exec
+// makes a call per argument, and a catch-up binds half a million.
+func (s *statement) step(args []driver.NamedValue) error {
+	rows, err := s.QueryContext(context.Background(), args)
+	if err != nil {
+		return err
+	}
+	return rows.Close()
 }
 
 // Insert runs an INSERT and returns the new row's id.
@@ -137,7 +151,7 @@ func (c *Conn) Insert(query string, args []any) (int64, error) {
 	if err != nil {
 		return 0, err
 	}
-	if err := c.bind(args); err != nil {
+	if err := c.bind(s, args); err != nil {
 		return 0, errors.Join(err, c.release(query, s))
 	}
 	r, err := s.ExecContext(context.Background(), c.args)
@@ -158,7 +172,7 @@ func (c *Conn) Each(query string, args []any, f func(scan Scanner) error) (err e
 	if err != nil {
 		return err
 	}
-	if err := c.bind(args); err != nil {
+	if err := c.bind(s, args); err != nil {
 		return errors.Join(err, c.release(query, s))
 	}
 	rows, err := s.QueryContext(context.Background(), c.args)
@@ -185,7 +199,11 @@ func (c *Conn) Each(query string, args []any, f func(scan Scanner) error) (err e
 	}
 }
 
-func (c *Conn) bind(args []any) (err error) {
+func (c *Conn) bind(s *statement, args []any) error {
+	args, err := inOrder(s.names, args)
+	if err != nil {
+		return err
+	}
 	c.args, err = appendArgs(c.args[:0], args)
 	return err
 }

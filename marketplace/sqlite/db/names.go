@@ -52,10 +52,29 @@ func named[T interface {
 
 var placeholder = regexp.MustCompile(`\{[a-z]+: [a-z_, ]+\}`)
 
-// Expand replaces names by their numbers: "{booking: accepted, confirmed}" becomes "2, 3". Every prepared statement
-// passes through it once. The numbers must be literals, or SQLite would not use partial indexes. An unknown name stays,
-// so the statement fails to prepare.
+// shorthands are written as functions, and stand for SQL that would bury a query's meaning.
+var shorthands = []struct {
+	call  *regexp.Regexp
+	means string
+}{
+	{callOf("list"), "(SELECT value FROM json_each($1))"},               // the texts or numbers in a JSON array
+	{callOf("ids"), "(SELECT unhex(value) FROM json_each($1))"},         // the IDs in one
+	{callOf("record"), "(SELECT id FROM aggregate WHERE subject = $1)"}, // the number of the record with an ID
+	{callOf("instant"), "(($1 >> 16) / 1000)"},                          // the second of an entry's clock
+}
+
+// callOf matches a call whose argument is a parameter or a column.
+func callOf(name string) *regexp.Regexp {
+	return regexp.MustCompile(`\b` + name + `\((\?\d*|:\w+|[\w.]+)\)`)
+}
+
+// Expand writes out the shorthands, and replaces names by their numbers: "{booking: accepted, confirmed}" becomes
+// "2, 3". Every prepared statement passes through it once. The numbers must be literals, or SQLite would not use partial
+// indexes. An unknown name stays, so the statement fails to prepare.
 func Expand(query string) string {
+	for _, s := range shorthands {
+		query = s.call.ReplaceAllString(query, s.means)
+	}
 	return placeholder.ReplaceAllStringFunc(query, func(match string) string {
 		set, list, _ := strings.Cut(strings.Trim(match, "{}"), ": ")
 		names := strings.Split(list, ", ")

@@ -13,6 +13,9 @@ func TestExpand(t *testing.T) {
 		"b.state IN ({booking: accepted, no_show}) AND r.state = {room: live}": "b.state IN (2, 10) AND r.state = 1",
 		"{booking: accepted, live}": "{booking: accepted, live}",
 		"{rooms: live}":             "{rooms: live}",
+
+		"org IN list(:trusts) AND id IN ids(?2)":    "org IN (SELECT value FROM json_each(:trusts)) AND id IN (SELECT unhex(value) FROM json_each(?2))",
+		"room = record(?) AND instant(e.clock) > 0": "room = (SELECT id FROM aggregate WHERE subject = ?) AND ((e.clock >> 16) / 1000) > 0",
 	} {
 		if got := Expand(query); got != want {
 			t.Errorf("got %q, want %q", got, want)

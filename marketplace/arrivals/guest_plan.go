@@ -24,6 +24,9 @@ type GuestPlan struct {
 	meeterLeft bool
 }
 
+// IsClosed reports whether the guest's record is.
+func (p *GuestPlan) IsClosed() bool { return p.arrival.Closed }
+
 // PlanOf works out a guest's plan. It is pure, and only uses the arrival, the time and what has been arranged.
 func PlanOf(in JourneyInput) GuestPlan {
 	p := GuestPlan{arrival: in.Arrival, now: in.Now, beds: in.Beds, pairings: in.Pairings, imported: in.Imported, misfits: in.Misfits}

@@ -25,3 +25,18 @@ func OrgLabel(code string) string {
 	}
 	return ref.OrganisationName(code)
 }
+
+// OrgCodes returns the codes that mean the same organisation as code on a day.
+func OrgCodes(sys *core.System, code string, on core.Date) []string {
+	if code == "" {
+		return nil
+	}
+	current := sys.OrgOn(code, on)
+	all := []string{code}
+	for other := range sys.Orgs {
+		if other != code && sys.OrgOn(other, on) == current {
+			all = append(all, other)
+		}
+	}
+	return all
+}

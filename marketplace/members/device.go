@@ -131,3 +131,27 @@ func lastOfRegistrars(s *core.System, d *core.Device) bool {
 	a, ok := s.ActorOf(d.ID)
 	return ok && a.Roles.Has(core.RoleRegistrar)
 }
+
+// FormerUsers returns the hosts who carry on without the computer that they had. A lead has to list their rooms again.
+func FormerUsers(v command.View) map[core.ID]bool {
+	type key struct{}
+	memo := v.Index().Memo()
+	if known, ok := memo[key{}].(map[core.ID]bool); ok {
+		return known
+	}
+
+	sys, former := v.System(), map[core.ID]bool{}
+	for _, r := range sys.Removals() {
+		if d := sys.Devices[r.Device]; d != nil && !sys.Reachable(d.Person) && !sys.HasLeft(d.Person, core.RoleHost) {
+			former[d.Person] = true
+		}
+	}
+	memo[key{}] = former
+	return former
+}
+
+// MayBeListedTwice reports whether a host could have 2 listings for one bed.
+func MayBeListedTwice(v command.View, host core.ID) (bool, error) {
+	merges, err := v.Index().Merges()
+	return len(merges.Duplicates(host)) > 0 || FormerUsers(v)[host], err
+}

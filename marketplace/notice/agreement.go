@@ -62,7 +62,7 @@ type Agreement struct {
 	Cause     EndingCause  // of an ending that nobody chose
 	GuestCame bool         // an arrival is recorded, whatever the stage
 	LeftEarly bool         // a guest has gone, perhaps for their safety, and no lead has told the host
-	Departure Departure    // zero unless it is news to the host
+	Departure bookings.EarlyDeparture    // zero unless it is news to the host
 	Upgraded  core.Instant // when this computer stopped using a version that gave less news
 
 	HeardCancelled core.Instant // when they were told of a cancellation that had already been undone

@@ -1,10 +1,13 @@
 package notice
 
 import (
+	"maps"
+	"cmp"
 	"context"
 	"fmt"
 
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/bookings"
 )
 
 // ConversationSource is the store.
@@ -47,4 +50,54 @@ func (c Conversation) Advice() string {
 		return told
 	}
 	return fmt.Sprintf("%s If it is urgent, phone them on %s.", told, c.Phone)
+}
+
+// Conversation is for a user who is on one side of a booking.
+func (d *Desk) Conversation(r *core.Room, b *core.Booking) (c Conversation) {
+	unread, err := bookings.ReadMessages{Booking: b.ID}.Decide(d.View)
+	d.store.Keep(err)
+	c.Unread = len(unread)
+	if r.SideOf(d.Sys, b, d.Me, d.Today) == core.SideGuest {
+		d.addHostAsReader(&c, r, b)
+		return c
+	}
+
+	if plan := d.PlanOf(b.ID); !plan.ID.IsZero() && plan.Lead != d.Me.Person {
+		d.DescribeLead(&plan)
+		c.Reader, c.Phone = plan.LeadName, plan.LeadPhone.Text
+	}
+	return c
+}
+
+func (d *Desk) addHostAsReader(c *Conversation, r *core.Room, b *core.Booking) {
+	host := Agreement{Person: r.HostPerson(), Room: r.ID, Org: r.Facts.HostOrg}
+	if host.Person.IsZero() && r.Facts.Supply != core.SupplyHome {
+		return
+	}
+	d.store.Keep(host.Describe(d.View))
+
+	c.Reader = cmp.Or(host.Name, "The host")
+	c.Phone, c.PhoneUnreadable = host.Phone, host.PhoneUnreadable
+	c.WithoutSettle = !d.Sys.Reachable(r.Facts.Host)
+	c.Unclaimed = r.Facts.Host.IsZero() && d.Sys.Reachable(r.Owner)
+	if !host.MayAnswer {
+		c.HostOrgName = host.OrgName
+	}
+
+	if c.Phone == "" && !b.ConfirmedAt.IsZero() { // she sent one with her yes
+		sent := map[core.Field]string{}
+		for _, entry := range []core.Ref{b.Consent, b.Accepted, b.WayIn} {
+			maps.Copy(sent, d.opened(entry))
+		}
+		c.Phone = d.contactHistory(host.Person).Current(sent[core.FieldPhone])
+	}
+}
+
+// LeadToRead returns the lead who is responsible for a message from a host, or zero if every lead is.
+func (d *Desk) LeadToRead(c LeadChoice) core.ID {
+	lead := d.LeadOf(c).Person
+	if lead == c.Helper || !d.isLead(lead) {
+		return core.ID{}
+	}
+	return lead
 }

@@ -17,7 +17,7 @@ const (
 	NewsWithdrawal   // of a question
 	NewsChangeMade
 	NewsChangeOff // and the booking stands
-	NewsEarlyEnd  // see [Departure]
+	NewsEarlyEnd  // see [bookings.EarlyDeparture]
 )
 
 // EndingCause explains an ending that nobody chose. Versions before 0.8.0 told nobody of these.

@@ -180,3 +180,13 @@ func (c ClaimRoom) Decide(v command.View) ([]core.Draft, error) {
 	}
 	return []core.Draft{{Subject: r.ID, Fact: &core.RoomClaimed{Host: actor.Person, Home: c.Home}}}, nil
 }
+
+// MayShareBed reports whether two listings may be one bed, after a merge or because a lead has listed it again.
+func MayShareBed(v command.View, r, other *core.Room) bool {
+	if r.MayShareBedWith(other) {
+		return true
+	}
+	isSameHome := r.HostPerson() == other.HostPerson() && r.Facts.Outcode == other.Facts.Outcode
+	isOneClaimed := r.Facts.Host.IsZero() != other.Facts.Host.IsZero()
+	return isSameHome && isOneClaimed && members.FormerUsers(v)[r.HostPerson()]
+}

@@ -7,6 +7,7 @@ import (
 
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/notice"
 )
 
 // shareDuties gives hosts and volunteers the numbers that they may need.
@@ -156,20 +157,19 @@ func (d *shareDuties) touchedArrivals(a *asking) ([]core.ID, error) {
 }
 
 func (d *shareDuties) leadsNumber(a *asking, v command.View, s sharing) ([]core.Draft, error) {
-	lead, err := a.leadOf(d.ctx, s.reader, s.arrival, s.named, s.asked, 0)
-	if err != nil || lead.person == s.reader {
-		return nil, err
+	src := a.lookups(d.ctx)
+	desk := src.Notices()
+	lead := desk.LeadOf(notice.LeadChoice{Helper: s.reader, Guest: s.arrival, Named: s.named, Asked: s.asked})
+	source := desk.PhoneIn(lead)
+	if src.err != nil || lead.Person == s.reader || source.IsZero() {
+		return nil, src.err
 	}
-	source, err := lead.phoneIn(v)
-	if err != nil || source.IsZero() {
-		return nil, err
-	}
-	if source == lead.contact {
+	if source == lead.Contact {
 		if due, corrected, err := d.correctedContact(v, s, lead); corrected || err != nil {
 			return due, err
 		}
 	}
-	return d.share(s, lead.person, source, func() (map[core.Field]string, error) { return v.Opened(source) }, core.FieldPhone)
+	return d.share(s, lead.Person, source, func() (map[core.Field]string, error) { return v.Opened(source) }, core.FieldPhone)
 }
 
 func (d *shareDuties) guestsDetails(a *asking, v command.View, s sharing, wanted ...core.Field) ([]core.Draft, error) {
@@ -181,7 +181,7 @@ func (d *shareDuties) guestsDetails(a *asking, v command.View, s sharing, wanted
 		return nil, err
 	}
 	return d.share(s, s.arrival, source, func() (map[core.Field]string, error) {
-		if isOldHost, err := a.hasNewsEnded(d.ctx, s.agreement, s.arrival); isOldHost || err != nil {
+		if isOldHost, err := hasNewsEnded(d.ctx, a, s.agreement, s.arrival); isOldHost || err != nil {
 			return nil, err
 		}
 		arrival, err := v.Arrival(s.arrival)

@@ -9,6 +9,7 @@ import (
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/notice"
 	"settle.example/settle/marketplace/notice/coming"
 )
 
@@ -26,22 +27,22 @@ func contactCopyID(v command.View, agreement, lead core.ID) (core.ID, error) {
 }
 
 // correctedContact reports whether the lead's contact for a guest has been corrected, and drafts the copy if it is due.
-func (d *shareDuties) correctedContact(v command.View, s sharing, lead planLead) (_ []core.Draft, corrected bool, _ error) {
-	history, err := members.ContactHistoryOf(v, lead.person)
+func (d *shareDuties) correctedContact(v command.View, s sharing, lead notice.ChosenLead) (_ []core.Draft, corrected bool, _ error) {
+	history, err := members.ContactHistoryOf(v, lead.Person)
 	if err != nil || !history.HasChanges() {
 		return nil, false, err
 	}
-	entered, err := v.Opened(lead.contact)
+	entered, err := v.Opened(lead.Contact)
 	current := history.AsLead().Current(entered[core.FieldPhone])
 	if err != nil || current == entered[core.FieldPhone] {
 		return nil, false, err
 	}
 	fields := map[core.Field]string{core.FieldPhone: current, fieldCorrects: s.about.String()}
-	if s.about, err = contactCopyID(v, s.about, lead.person); err != nil {
+	if s.about, err = contactCopyID(v, s.about, lead.Person); err != nil {
 		return nil, false, err
 	}
 	open := func() (map[core.Field]string, error) { return fields, nil }
-	due, err := d.share(s, lead.person, lead.contact, open, core.FieldPhone, fieldCorrects)
+	due, err := d.share(s, lead.Person, lead.Contact, open, core.FieldPhone, fieldCorrects)
 	return due, true, err
 }
 
@@ -73,11 +74,11 @@ func (d *shareDuties) pastoralContacts(a *asking, v command.View, touched []core
 		if !a.actsFor(s.org) || !a.sys.Reachable(s.reader) || s.reader == s.named || d.leavesToOthers(s, a.me.Person) {
 			continue
 		}
-		lead, err := a.leadOf(d.ctx, s.reader, s.about, s.named, core.ID{}, 0)
+		lead, err := leadOf(d.ctx, a, notice.LeadChoice{Helper: s.reader, Guest: s.about, Named: s.named})
 		if err != nil {
 			return nil, err
 		}
-		if lead.contact.IsZero() {
+		if lead.Contact.IsZero() {
 			continue
 		}
 		drafts, _, err := d.correctedContact(v, s, lead)
@@ -91,15 +92,19 @@ func (d *shareDuties) pastoralContacts(a *asking, v command.View, touched []core
 
 // correctForPastoral applies such a copy to a guest's lead.
 func (a *asking) correctForPastoral(ctx context.Context, guest core.ID, member *core.TeamMember) error {
-	lead, err := a.leadOf(ctx, a.me.Person, guest, member.Person, core.ID{}, 0)
-	if err != nil || lead.contact.IsZero() {
+	lead, err := leadOf(ctx, a, notice.LeadChoice{Helper: a.me.Person, Guest: guest, Named: member.Person})
+	if err != nil || lead.Contact.IsZero() {
 		return err
 	}
-	fields, err := a.leadsCopy(ctx, &coming.Plan{ID: guest, Lead: lead.person, LeadPhoneIn: lead.contact})
+	fields, err := a.leadsCopy(ctx, &coming.Plan{ID: guest, Lead: lead.Person, LeadPhoneIn: lead.Contact})
 	if err != nil || len(fields) == 0 {
 		return err
 	}
-	own, err := members.ContactChoicesOf(trialView{ctx, a}, lead.person)
+	own, err := members.ContactChoicesOf(trialView{ctx, a}, lead.Person)
 	member.Contact, member.Corrected = fields[core.FieldPhone], max(member.Corrected, own.PhoneSince)
 	return err
+}
+
+func leadOf(ctx context.Context, a *asking, c notice.LeadChoice) (notice.ChosenLead, error) {
+	return decide(ctx, a, func(l *lookups) notice.ChosenLead { return l.Notices().LeadOf(c) })
 }

@@ -6,6 +6,7 @@ import (
 	"crypto/sha256"
 
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 )
 
 // A request holds its guests' names as they were. Whoever can read a guest's record uses the name there. The host's side
@@ -20,7 +21,7 @@ func nameCopyID(booking core.ID) core.ID {
 // guestNames returns the present names of those in a request, if this computer can read it.
 func (a *asking) guestNames(ctx context.Context, b *core.Booking) ([]string, error) {
 	fields, err := a.s.opened(ctx, a.querier, b.NamesIn())
-	names := namesIn(fields)
+	names := guests.NamesIn(fields)
 	for i := 0; i < min(len(names), len(b.Facts.People)) && err == nil; i++ {
 		names[i], err = a.currentName(ctx, b.ID, b.Facts.People[i], names[i])
 	}
@@ -60,7 +61,7 @@ func (a *asking) currentName(ctx context.Context, booking, guest core.ID, sent s
 	}
 	record, err := a.personal(ctx, last)
 	if err != nil || len(record) > 0 {
-		return cmp.Or(nameIn(record), sent), err
+		return cmp.Or(guests.NameIn(record), sent), err
 	}
 	copied, err := a.copiedName(ctx, booking, guest, source)
 	return cmp.Or(copied, sent), err
@@ -79,7 +80,7 @@ func (a *asking) copiedName(ctx context.Context, booking, guest core.ID, source 
 		}.Args())
 	for _, entry := range entries {
 		if fields, err := a.opened(ctx, entry); err != nil || len(fields) > 0 {
-			return nameIn(fields), err
+			return guests.NameIn(fields), err
 		}
 	}
 	return "", err
@@ -137,16 +138,16 @@ func (d *shareDuties) correctedName(a *asking, g namedGuest) ([]core.Draft, erro
 	}
 	g.agreement, g.about = g.about, nameCopyID(g.about)
 	return d.share(g.sharing, g.arrival, source, func() (map[core.Field]string, error) {
-		if isOldHost, err := a.hasNewsEnded(d.ctx, g.agreement, g.arrival); isOldHost || err != nil {
+		if isOldHost, err := hasNewsEnded(d.ctx, a, g.agreement, g.arrival); isOldHost || err != nil {
 			return nil, err
 		}
 		request, err := a.opened(d.ctx, g.request)
-		sent := namesIn(request)
+		sent := guests.NamesIn(request)
 		if err != nil || g.place >= len(sent) {
 			return nil, err
 		}
 		record, err := a.personal(d.ctx, g.details)
-		if err != nil || nameIn(record) != sent[g.place] {
+		if err != nil || guests.NameIn(record) != sent[g.place] {
 			return record, err
 		}
 		before, err := one(d.ctx, d.t, "SELECT 1 FROM shared_contact WHERE person = ? AND about = ?", []any{g.arrival, g.about}, nil)
@@ -166,5 +167,5 @@ func (a *asking) keptName(ctx context.Context, merged core.ID) (string, error) {
 		return "", err
 	}
 	record, err := a.personal(ctx, last)
-	return nameIn(record), err
+	return guests.NameIn(record), err
 }

@@ -114,8 +114,7 @@ func (x storeIndex) MemberName(person core.ID) (string, error) {
 
 // UnsentRent includes the stays whose arrival nobody has recorded yet.
 func (x storeIndex) UnsentRent(host core.ID) (core.Date, error) {
-	rent, err := trialView(x).hostRent(host, true)
-	return rent.FirstUnsent(), err
+	return decide(x.ctx, x.a, func(l *lookups) core.Date { return l.Rent().FirstUnsent(host) })
 }
 
 // Keeper lets a command say whose computer it waits for.

@@ -6,8 +6,9 @@ import (
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/notice"
+	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/privacy/visibility"
+	"settle.example/settle/marketplace/rooms"
 )
 
 // HostsOf implements [command.Index].
@@ -48,7 +49,7 @@ func (x storeIndex) HostsIn(home core.ID) ([]core.ID, error) {
 }
 
 func (x storeIndex) MaybeTaken(room, host core.ID) (nights []core.Range, _ error) {
-	doubtful, err := x.mayBeListedTwice(host)
+	doubtful, err := members.MayBeListedTwice(trialView(x), host)
 	if err != nil || !doubtful || !x.a.seesAll(visibility.Stays) {
 		return nil, err
 	}
@@ -57,13 +58,13 @@ func (x storeIndex) MaybeTaken(room, host core.ID) (nights []core.Range, _ error
 	if err != nil {
 		return nil, err
 	}
-	rooms, err := x.RoomsOf(host)
-	for _, id := range rooms {
+	listings, err := x.RoomsOf(host)
+	for _, id := range listings {
 		other, err := v.Room(id)
 		if err != nil {
 			return nil, err
 		}
-		if x.a.mayShareBed(r, other) {
+		if rooms.MayShareBed(trialView(x), r, other) {
 			nights = append(nights, other.BookedFrom(x.a.now)...)
 		}
 	}
@@ -75,40 +76,21 @@ func (x storeIndex) HostAwayUntil(r *core.Room) (core.Date, error) {
 	return away[r.ID], err
 }
 
-// Untold reads less than untoldDeparture, because searches for a bed ask it, and notices depend on those. Its answer
-// does not depend on the user's trust. It includes the nights of any other listing that may be for the same bed.
-func (x storeIndex) Untold(r *core.Room) (all []command.UntoldNights, _ error) {
+// Untold includes the nights of any other listing that may be for the same bed.
+func (x storeIndex) Untold(r *core.Room) ([]command.UntoldNights, error) {
 	elsewhere, err := x.bookingsOfVacatedTwins(r)
 	if err != nil {
 		return nil, err
 	}
-	for _, b := range slices.Concat(r.Bookings, elsewhere) {
-		if b.Dates.To <= x.a.today || b.LeftOn.IsZero() && len(b.GuestsLeft) == 0 {
-			continue
+	return decide(x.ctx, x.a, func(l *lookups) (all []command.UntoldNights) {
+		desk := l.Notices()
+		for _, b := range slices.Concat(r.Bookings, elsewhere) {
+			if nights, found := desk.UntoldNights(b); found {
+				all = append(all, command.UntoldNights{Booking: b.ID, Nights: nights})
+			}
 		}
-		if _, until := b.Reopening(); x.a.now <= until { // the guest is still there
-			continue
-		}
-		g := notice.Agreement{ID: b.ID}
-		_, err := one(x.ctx, x.a, `SELECT r.id, ifnull(b.host, b.owner), max(b.asked_at, b.accepted_at, b.confirmed_at, b.ended_at),
-			`+earlyDeparture+`, NOT `+endedEarly+` FROM booking b CROSS JOIN room r ON r.room = b.room WHERE b.id = ?`,
-			[]any{b.ID}, &g.Room, &g.Person, &g.Since, &g.Departure.On, &g.Departure.Sharer)
-		if err != nil {
-			return nil, err
-		}
-		g.OfTrust = g.Person.IsZero() && r.Facts.Supply != core.SupplyHome
-		if err := x.a.fillDeparture(x.ctx, &g); err != nil {
-			return nil, err
-		}
-		given, err := x.a.noticesGiven(x.ctx, []core.ID{b.ID})
-		if err != nil {
-			return nil, err
-		}
-		if g.Given = given[b.ID]; g.HasUntoldDeparture() && g.Departure.IsSinceUpgrade() {
-			all = append(all, command.UntoldNights{Booking: b.ID, Nights: core.Range{From: g.Departure.On, To: b.Dates.To}})
-		}
-	}
-	return all, nil
+		return all
+	})
 }
 
 // vacatedRooms returns, by host, the rooms in which a guest has given up nights that are still to come.
@@ -147,7 +129,7 @@ func (x storeIndex) bookingsOfVacatedTwins(r *core.Room) (all []*core.Booking, _
 		if err != nil {
 			return nil, err
 		}
-		if twin || !r.HostPerson().IsZero() && x.a.mayShareBed(r, other) {
+		if twin || !r.HostPerson().IsZero() && rooms.MayShareBed(trialView(x), r, other) {
 			all = append(all, other.Bookings...)
 		}
 	}
@@ -185,9 +167,4 @@ func (x storeIndex) House(home core.ID) (house core.ID, err error) {
 func (x storeIndex) HomeChanges() ([]*core.Entry, error) {
 	return x.entries(`outcome = {outcome: applied} AND aggregate IN (SELECT h.home FROM home h CROSS JOIN entry l ON l.id = h.last_entry
 		CROSS JOIN entry e ON e.aggregate = h.home WHERE ifnull(h.host, h.owner) IS NOT NULL AND e.clock < l.clock)`)
-}
-
-func (x storeIndex) mayBeListedTwice(host core.ID) (bool, error) {
-	merges, err := x.Merges()
-	return len(merges.Duplicates(host)) > 0 || x.a.formerUsers()[host], err
 }

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/bookings/detail"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/privacy/visibility"
 	"settle.example/settle/marketplace/rooms"
@@ -37,11 +38,8 @@ func (x storeIndex) ShownBookings(of core.ID) ([]bookings.BookingDetail, error) 
 		if err != nil {
 			return nil, err
 		}
-		d := bookings.BookingDetail{BookingRow: row, Fold: *b}
-		if d.RecordedBy, err = x.a.person(x.ctx, b.RecordedBy); err != nil {
-			return nil, err
-		}
-		if err := x.a.fillSteps(x.ctx, &d); err != nil {
+		d, err := decide(x.ctx, x.a, func(l *lookups) bookings.BookingDetail { return detail.HistoryOf(l, row, b) })
+		if err != nil {
 			return nil, err
 		}
 		all = append(all, d)
@@ -92,6 +90,6 @@ func (x storeIndex) ShownEntries(record core.ID) ([]*core.Entry, error) {
 }
 
 func (x storeIndex) ShownTerms(org string) ([]*core.Entry, error) {
-	facts, err := x.a.paymentFacts(x.ctx, org)
+	facts, err := decide(x.ctx, x.a, func(l *lookups) bookings.PaymentFacts { return l.Rent().Facts(org) })
 	return slices.DeleteFunc(facts.Entries, func(e *core.Entry) bool { return x.a.mask != nil && x.a.mask.later[e.Ref] }), err
 }

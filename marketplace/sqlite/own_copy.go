@@ -6,8 +6,6 @@ import (
 
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/notice"
-	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/sync/oplog"
 )
 
@@ -85,62 +83,31 @@ func (a *asking) copiesAbout(ctx context.Context, kind core.Fact, agreements ...
 	return foldable(entries), err
 }
 
-// allCopies returns an organisation's statements of one kind, oldest first.
-func (a *asking) allCopies(ctx context.Context, kind core.Fact, org string) ([]*core.Entry, error) {
-	entries, err := entriesWhere(ctx, a.querier, "id IN (SELECT entry FROM copied WHERE kind = ?)", kind.Kind())
-	return bookings.PaymentFactsOf(a.sys, a.me, foldable(entries), org, a.today).Entries, err
+// Copies returns an organisation's statements of one kind, oldest first.
+func (l *lookups) Copies(kind core.Fact, org string) []*core.Entry {
+	all := l.entries("id IN (SELECT entry FROM copied WHERE kind = ?)", kind.Kind())
+	return bookings.PaymentFactsOf(l.a.sys, l.a.me, all, org, l.a.today).Entries
 }
 
 // isMaskedHelper reports whether the user is a stopped host or volunteer who gets copies. Their order does not say what they had
 // seen of other hosts' and volunteers' logs, so the mask hides even what those people did before the stop.
 func (a *asking) isMaskedHelper() bool { return a.mask != nil && !a.me.Roles.Has(core.FullRoles) }
 
-// readsStatedRent reports whether the user's rent must come from copies. A mask hides a guest's other stays from a stopped
+// ReadsStatedRent reports whether the user's rent must come from copies. A mask hides a guest's other stays from a stopped
 // host, who would then be promised nights that the trust will not pay for. But if no lead has written any copies yet,
 // "not known yet" would give the stop away.
-func (a *asking) readsStatedRent(ctx context.Context) (bool, error) {
-	if a.partial || !a.isMaskedHelper() {
-		return a.partial, nil
+func (l *lookups) ReadsStatedRent() bool {
+	if l.a.partial {
+		return true
 	}
-	return one(ctx, a, "SELECT 1 FROM copied WHERE kind = ? LIMIT 1", []any{core.RentStated{}.Kind()}, nil)
+	return l.a.isMaskedHelper() && l.exists("SELECT 1 FROM copied WHERE kind = ? LIMIT 1", core.RentStated{}.Kind())
 }
 
-// addStatedNights is addOtherNights for someone who cannot see other people's stays.
-func (a *asking) addStatedNights(ctx context.Context, f *bookings.PaymentFacts) error {
-	if f.Stated != nil {
-		return nil
-	}
-	statements, err := a.allCopies(ctx, core.RentStated{}, f.Org)
-	*f = payment.WithStated(*f, statements)
-	return err
-}
-
-// restatedStays returns when a copy last changed what the guests of each unfinished stay have had, if that was recently.
-// On a partial computer, it is the only sign that their other stays have changed who pays.
-func (a *asking) restatedStays(ctx context.Context) (map[core.ID]core.Instant, error) {
-	if !a.partial {
-		return nil, nil
-	}
-	unfinished, err := a.ids(ctx, "SELECT id FROM booking WHERE left_on = 0")
-	if err != nil {
-		return nil, err
-	}
-	statements, err := a.copiesAbout(ctx, core.RentStated{}, unfinished...)
-	restated, last := map[core.ID]core.Instant{}, map[core.ID]*core.RentStated{}
-	for _, e := range statements {
-		now, at := e.Fact.(*core.RentStated), e.Clock.Instant()
-		if was := last[now.Booking]; was != nil && !slices.Equal(was.Guests, now.Guests) && at > a.now-notice.NewsDays*day {
-			restated[now.Booking] = at
-		}
-		last[now.Booking] = now
-	}
-	return restated, err
-}
-
-// listedRent returns what hosts have been told of an organisation's lists.
-func (a *asking) listedRent(ctx context.Context, org string) ([]*core.RentListed, error) {
-	statements, err := a.allCopies(ctx, core.RentListed{}, org)
-	return payment.LatestListed(statements), err
+// StatedRents implements [notice.Records].
+func (l *lookups) StatedRents() []*core.Entry {
+	statements, err := l.a.copiesAbout(l.ctx, core.RentStated{}, l.ids("SELECT id FROM booking WHERE left_on = 0")...)
+	l.Keep(err)
+	return statements
 }
 
 // planCopy is a [core.PlanCopied] with its text.

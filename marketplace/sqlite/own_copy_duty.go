@@ -228,7 +228,7 @@ func (c *copier) staysDue() (due []core.Draft, _ error) {
 		return nil, err
 	}
 	ids := slices.Collect(maps.Keys(wanted))
-	stays, err := c.termsOfStays(c.ctx, ids)
+	stays, err := decide(c.ctx, c.asking, func(l *lookups) []payment.Stay { return l.Rent().WhoPaysEach(ids) })
 	if err != nil {
 		return nil, err
 	}
@@ -249,18 +249,13 @@ func (c *copier) listsDue() (due []core.Draft, _ error) {
 		return nil, err
 	}
 	byOrg, err := c.changedStays(c.changed.lists || c.changed.all || c.hasNewReaders, nil)
+	src := c.lookups(c.ctx)
+	rent := src.Rent()
 	for _, org := range slices.Sorted(maps.Keys(byOrg)) {
-		books, err := c.listsOf(c.ctx, org)
-		if err != nil {
-			return nil, err
-		}
-		told, err := c.listedRent(c.ctx, org)
-		if err != nil {
-			return nil, err
-		}
-		for _, listed := range books.ListedDue(func(booking core.ID) bool { return byOrg[org][booking] }, told) {
+		hasChanged := func(booking core.ID) bool { return byOrg[org][booking] }
+		for _, listed := range rent.Lists(org).ListedDue(hasChanged, rent.Listed(org)) {
 			due = append(due, core.Draft{Fact: listed})
 		}
 	}
-	return due, err
+	return due, cmp.Or(err, src.err)
 }

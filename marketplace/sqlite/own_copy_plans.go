@@ -72,7 +72,7 @@ func (c *copier) planDue(g openAgreement) ([]core.Draft, error) {
 	var lastDay core.Date
 	var err error
 	if g.isStay {
-		if isOldHost, err := c.hasNewsEnded(c.ctx, g.About, g.Guest); isOldHost || err != nil {
+		if isOldHost, err := hasNewsEnded(c.ctx, c.asking, g.About, g.Guest); isOldHost || err != nil {
 			return nil, err
 		}
 		isNeeded, err = c.readHostsPlan(&now)
@@ -95,28 +95,23 @@ func (c *copier) planDue(g openAgreement) ([]core.Draft, error) {
 }
 
 func (c *copier) readHostsPlan(into *planCopy) (isConfirmed bool, _ error) {
-	plans, err := c.stayPlans(c.ctx, "b.id = ?", into.About)
-	if err != nil || len(plans) == 0 {
-		return false, err
+	src := c.lookups(c.ctx)
+	desk := src.Notices()
+	p := desk.PlanOf(into.About)
+	if p.ID.IsZero() {
+		return false, src.err
 	}
-	p := plans[0]
 	if i := slices.IndexFunc(p.Guests, func(g coming.Guest) bool { return g.Arrival == into.Guest }); i >= 0 {
 		// Every lead can read a copy, so it must not show a stop. The host's computer applies its own orders.
-		if into.Pickups, err = c.pickupRequests(c.ctx, &p, &p.Guests[i]); err != nil {
-			return false, err
-		}
+		into.Pickups = desk.PickupRequests(&p, &p.Guests[i])
 	}
 	if p.State == coming.Asked {
 		row := bookings.BookingRow{Booking: into.About, Arrival: into.Guest, State: core.StateRequested}
-		err = c.fillTurn(c.ctx, &row)
+		src.Keep(c.fillTurn(c.ctx, &row))
 		into.TurnEnds = row.TurnEnds
 	}
-	plan, failed := c.publicPlan(c.ctx, into.Guest)
-	if err = cmp.Or(err, failed); err != nil {
-		return false, err
-	}
-	into.Elsewhere, into.GoingUntil = plan.EarlierBed(p.Dates.From)
-	return p.State == coming.Confirmed, nil
+	into.Elsewhere, into.GoingUntil = src.PublicPlan(into.Guest).EarlierBed(p.Dates.From)
+	return p.State == coming.Confirmed, src.err
 }
 
 // readVolunteersPlan also returns the last day on which the destination is needed.
@@ -126,20 +121,21 @@ func (c *copier) readVolunteersPlan(into *planCopy) (core.Date, error) {
 	if err != nil {
 		return 0, err
 	}
-	plans, err := c.helpPlans(c.ctx, "p.at > 0 AND p.id = ?", into.About)
-	if err != nil || len(plans) == 0 {
-		return 0, err
+	src := c.lookups(c.ctx)
+	p := src.Notices().PlanOf(into.About)
+	if p.ID.IsZero() || !p.Help.OneOff() {
+		return 0, src.err
 	}
-	at, failed := c.timeOfTrip(c.ctx, into.About)
-	plan, err := c.publicPlan(c.ctx, into.Guest) // a volunteer must not be able to tell that a room is stopped
-	if err = cmp.Or(err, failed); err != nil {
+	at, err := c.timeOfTrip(c.ctx, into.About)
+	plan := src.PublicPlan(into.Guest) // a volunteer must not be able to tell that a room is stopped
+	if err = cmp.Or(err, src.err); err != nil {
 		return 0, err
 	}
 	run := plan.Destination(at)
 	if run.Bed != nil && run.Bed.State == core.StateAccepted {
 		into.GoingUntil = run.Bed.Deadline
 	}
-	into.Redirected = plans[0].Guests[0].Redirected
+	into.Redirected = p.Guests[0].Redirected
 	into.going, err = c.describeDestination(c.ctx, run)
-	return min(max(at, plans[0].Meeting).Date()+1, core.MaxDate), err
+	return min(max(at, p.Meeting).Date()+1, core.MaxDate), err
 }

@@ -17,7 +17,6 @@ import (
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/privacy/visibility"
-	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite/db"
 )
 
@@ -66,10 +65,10 @@ type asking struct {
 	orgs          map[string]string
 	local         *assets.Reference
 	cachedAffairs *core.Affairs
-	cachedFormer  map[core.ID]bool // see formerUsers
 
 	cachedDelivery  *computer.Standing
-	cachedTracker   *tracker
+	cachedTracker   *computer.Tracker
+	receipts        map[core.DeviceID]computer.Receipt // see Holds
 	cachedCallsFrom *callDays
 
 	journeys   []command.Statement // see journeySets
@@ -84,9 +83,6 @@ type asking struct {
 	memo       map[any]any // see [command.SafetyIndex]
 	mask       *mask
 	guestsGone []core.ID // see findGuestsGone
-
-	mailDomains map[string]members.MailDomains // see releaseFor
-	overTLS     *safety.KeptAwayRule           // set while writing emails that may name guests
 }
 
 // ask runs f on one consistent snapshot of the store. It refuses on a computer that has been removed.
@@ -202,19 +198,7 @@ func (a *asking) affairs(ctx context.Context) *core.Affairs {
 }
 
 // orgCodes returns the codes that mean the same organisation as code today.
-func (a *asking) orgCodes(code string) []string {
-	if code == "" {
-		return nil
-	}
-	now := a.sys.OrgOn(code, a.today)
-	all := []string{code}
-	for c := range a.sys.Orgs {
-		if c != code && a.sys.OrgOn(c, a.today) == now {
-			all = append(all, c)
-		}
-	}
-	return all
-}
+func (a *asking) orgCodes(code string) []string { return command.OrgCodes(a.sys, code, a.today) }
 
 // opened returns the sealed fields that this device may read of the entry with that row id.
 func (a *asking) opened(ctx context.Context, entry int64) (map[core.Field]string, error) {
@@ -367,9 +351,7 @@ func (a *asking) merged(ctx context.Context, refs []core.Ref) (map[core.Field]st
 }
 
 // actsFor reports whether the user acts for an organisation today, directly or through its successor.
-func (a *asking) actsFor(org string) bool {
-	return a.me.Speaks(org) || a.me.Roles.Has(core.RoleLead) && a.sys.OrgOn(org, a.today) == a.sys.OrgOn(a.me.Org, a.today)
-}
+func (a *asking) actsFor(org string) bool { return a.sys.ActsFor(a.me, org, a.today) }
 
 // notHere returns the error for an unknown id.
 func notHere(what string) error {

@@ -153,7 +153,7 @@ const maxBroken = 20
 // describeBroken describes the plans that a command broke. It ignores errors, because the command is already committed.
 func (s *Store) describeBroken(ctx context.Context, broken []brokenPlan) (all []command.BrokenPlan) {
 	_ = s.ask(ctx, func(a *asking) error {
-		src := a.taskSource(ctx)
+		src := a.lookups(ctx)
 		for _, b := range pageOf(broken, maxBroken, 0) {
 			if !b.gap.Shows.Has(a.now) || b.gap.Cause == command.CauseDeclined { // nothing had been agreed
 				continue
@@ -175,7 +175,7 @@ func (s *Store) describeBroken(ctx context.Context, broken []brokenPlan) (all []
 // fillArrivalTasks adds one task for each gap of an arrival that shows now.
 func (a *asking) fillArrivalTasks(ctx context.Context, row int64, d *arrivals.ArrivalDetail) error {
 	gaps, err := a.shownGaps(ctx, row, &d.ArrivalRow)
-	src := a.taskSource(ctx)
+	src := a.lookups(ctx)
 	d.Tasks = today.ArrivalTasks(src, d.Arrival, gaps)
 	return cmp.Or(err, src.err)
 }
@@ -207,7 +207,7 @@ func (s *Store) Gaps(ctx context.Context, f arrivals.GapFilter) (all arrivals.Ga
 		if err := a.readJourneys(ctx, &rows, journeyScope{GapFilter: f, withGaps: true}); err != nil {
 			return err
 		}
-		src := a.taskSource(ctx)
+		src := a.lookups(ctx)
 		all, err = today.GapList(src, &rows, f)
 		return cmp.Or(src.err, err)
 	})

@@ -6,7 +6,6 @@ import (
 
 	"settle.example/settle/internal/written"
 	"settle.example/settle/marketplace/arrivals"
-	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/today"
@@ -62,7 +61,7 @@ func (a *asking) readExpectedTwice(ctx context.Context, rows *today.Rows) error 
 		return err
 	}
 	for i, c := range all {
-		names[i] = written.Fold(nameIn(opened[i]))
+		names[i] = written.Fold(guests.NameIn(opened[i]))
 		for k, other := range all[:i] {
 			if names[i] == "" || names[i] != names[k] || other.at != c.at {
 				continue
@@ -79,22 +78,6 @@ func (a *asking) readExpectedTwice(ctx context.Context, rows *today.Rows) error 
 func referencesDiffer(one, other map[core.Field]string) bool {
 	a, b := one[core.FieldReference], other[core.FieldReference]
 	return a != "" && b != "" && a != b
-}
-
-// fillMovedGuests adds the guests who have changed organisation since the booking was made.
-func (a *asking) fillMovedGuests(ctx context.Context, d *bookings.BookingDetail) error {
-	for _, id := range d.Fold.Guests() {
-		now, _, err := plannedArrival(ctx, a, id)
-		if err != nil {
-			return err
-		}
-		org := now.Facts.Org
-		moved := org != "" && a.sys.OrgOn(org, a.today) != a.sys.OrgOn(d.GuestOrg, a.today)
-		if moved && (d.State.Open() || a.actsFor(d.GuestOrg) || a.actsFor(org)) {
-			d.MovedGuests = append(d.MovedGuests, guests.MovedGuest{Arrival: id, Org: org, Mine: a.actsFor(org)})
-		}
-	}
-	return nil
 }
 
 func (a *asking) fillMove(d *arrivals.ArrivalDetail, arrival *core.Arrival) {

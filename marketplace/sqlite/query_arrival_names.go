@@ -79,7 +79,7 @@ func (a *asking) guest(ctx context.Context, began int64, arrival core.ID) (strin
 	if err != nil {
 		return "", err
 	}
-	if names := namesIn(fields); len(names) > 0 {
+	if names := guests.NamesIn(fields); len(names) > 0 {
 		return a.nameInParty(ctx, names, began, arrival)
 	}
 	name, alias, err := a.arrivalNames(ctx, arrival)
@@ -99,7 +99,7 @@ func (a *asking) fillGuest(ctx context.Context, r *bookings.BookingRow, began in
 	if err != nil {
 		return err
 	}
-	names := namesIn(fields)
+	names := guests.NamesIn(fields)
 	if r.Needs = core.NeedsOf(fields); len(names) == 1 {
 		r.Guest, err = a.currentName(ctx, r.Booking, r.Arrival, names[0])
 	} else {
@@ -142,30 +142,9 @@ func (a *asking) arrivalNames(ctx context.Context, arrival core.ID) (name, alias
 		return "", "", err
 	}
 	fields, err := a.personal(ctx, last)
-	return nameIn(fields), alias, err
+	return guests.NameIn(fields), alias, err
 }
 
-// nameIn returns the first guest's name within sealed fields.
-func nameIn(fields map[core.Field]string) string {
-	if names := namesIn(fields); len(names) > 0 {
-		return names[0]
-	}
-	return ""
-}
-
-// namesIn returns the guests' names in sealed fields: an arrival's name, or a booking's list with one name per line.
-func namesIn(fields map[core.Field]string) []string {
-	if full := strings.TrimSpace(fields[core.FieldGivenName] + " " + fields[core.FieldFamilyName]); full != "" {
-		return []string{full}
-	}
-	var names []string
-	for name := range strings.Lines(fields[core.FieldName]) {
-		if name = strings.TrimSpace(name); name != "" {
-			names = append(names, name)
-		}
-	}
-	return names
-}
 
 // arrivalsNamed returns the arrivals that the user can read whose name, reference, sealed staff group, phone number or
 // email address matches a search. They are decrypted and compared in memory.
@@ -197,7 +176,7 @@ func (a *asking) arrivalsNamed(ctx context.Context, text string) ([]core.ID, err
 			}
 		}
 		if contact.Matches(fields[core.FieldPhone], fields[core.FieldEmail]) ||
-			written.Holds(written.Fold(nameIn(fields)+" "+fields[core.FieldReference]+" "+core.SealedGroup(fields)), text) {
+			written.Holds(written.Fold(guests.NameIn(fields)+" "+fields[core.FieldReference]+" "+core.SealedGroup(fields)), text) {
 			named = append(named, ids[i])
 		}
 	}

@@ -33,7 +33,7 @@ func (a *asking) overview(ctx context.Context, f today.OverviewFilter, rows *tod
 	if err := a.readGapsExcept(ctx, rows, rowsOfJourneys(rows.Journeys)); err != nil {
 		return nil, err
 	}
-	src := a.taskSource(ctx)
+	src := a.lookups(ctx)
 	all := today.Overview(src, rows, f)
 	return all, src.err
 }

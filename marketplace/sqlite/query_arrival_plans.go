@@ -45,17 +45,7 @@ func (a *asking) plan(ctx context.Context, guest core.ID) (*arrivals.GuestPlan, 
 	if err != nil {
 		return nil, err
 	}
-	return a.publicPlan(ctx, guest)
-}
-
-// publicPlan returns the beds of a guest's plan as every full computer has them.
-func (a *asking) publicPlan(ctx context.Context, guest core.ID) (*arrivals.GuestPlan, error) {
-	arrival, _, err := plannedArrival(ctx, a, guest)
-	if err != nil {
-		return nil, err
-	}
-	beds, err := a.bedsGiven(ctx, nil, []core.ID{guest})
-	return new(arrivals.PlanOf(arrivals.JourneyInput{Arrival: &arrival, Now: a.now, Beds: beds[guest]})), err
+	return decide(ctx, a, func(l *lookups) *arrivals.GuestPlan { return l.PublicPlan(guest) })
 }
 
 // fewRechecks is how many guests are rechecked one at a time before it is quicker to do everyone.

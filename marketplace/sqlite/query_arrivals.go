@@ -152,7 +152,7 @@ func (a *asking) arrivalsByName(ctx context.Context, w where, desc bool, limit, 
 	}
 	found, err := pageByName(ctx, all, desc, limit, offset, func(i int) (string, error) {
 		fields, err := a.personal(ctx, lasts[i].entry)
-		return cmp.Or(nameIn(fields), lasts[i].alias), err
+		return cmp.Or(guests.NameIn(fields), lasts[i].alias), err
 	})
 	if err != nil {
 		return nil, err
@@ -223,7 +223,7 @@ func (a *asking) arrivals(ctx context.Context, found []int64) ([]guests.ArrivalR
 
 // orPassedOn returns an arrival's opened fields or, if they have no name, any that were shared with the user later.
 func (a *asking) orPassedOn(ctx context.Context, fields map[core.Field]string, id core.ID, last int64) (_ map[core.Field]string, err error) {
-	if nameIn(fields) == "" {
+	if guests.NameIn(fields) == "" {
 		fields, err = a.personal(ctx, last)
 	}
 	if err == nil && len(fields) == 0 {
@@ -245,7 +245,7 @@ func (a *asking) fillArrival(ctx context.Context, r *guests.ArrivalRow, l listed
 	}
 	whole := core.ArrivalFacts{Group: r.Group, Route: r.Route, Needs: r.Needs}.Unsealed(fields)
 	r.Group, r.Route, r.Needs = whole.Group, whole.Route, whole.Needs
-	if r.Name = nameIn(fields); r.Name == "" {
+	if r.Name = guests.NameIn(fields); r.Name == "" {
 		r.Name = r.Alias
 	}
 	if r.Closed {
@@ -406,7 +406,7 @@ func (s *Store) OutdatedPickups(ctx context.Context) (all []guests.ArrivalRow, e
 		if err != nil {
 			return err
 		}
-		src := a.taskSource(ctx)
+		src := a.lookups(ctx)
 		for _, guest := range guests {
 			if row := src.ArrivalRow(guest); !row.PickupGap.Expected.IsZero() && !row.Personal.MakesOwnWay() {
 				all = append(all, row)

@@ -16,7 +16,7 @@ func (s *Store) Calls(ctx context.Context) (all []bookings.CallRow, err error) {
 	err = s.ask(ctx, func(a *asking) error {
 		a.folds = map[aggregateOfKind]folded{}
 		rows, err := a.called(ctx, "a.at + max(a.nights, ?) * ? > ?", core.UsualNights, day, a.now)
-		src := a.taskSource(ctx)
+		src := a.lookups(ctx)
 		all = today.CallRows(src, rows)
 		return cmp.Or(err, src.err)
 	})

@@ -1,13 +1,14 @@
 package sqlite
 
 import (
+	"cmp"
 	"context"
 	"maps"
+	"math"
 	"slices"
 
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/payment"
 )
 
 // lateLandings returns the earliest landing of each booking whose arrival is overdue, if that may have moved its first
@@ -103,21 +104,6 @@ func (a *asking) landed(ctx context.Context, b *core.Booking) (*core.Booking, er
 	return b.WithDues(dues[b.ID]), err
 }
 
-// fillDues adds them to the bookings whose nights a landing can still move.
-func (a *asking) fillDues(ctx context.Context, rows []payment.Booking) error {
-	var awaited []core.ID
-	for i := range rows {
-		if rows[i].ArrivedOn.IsZero() && rows[i].State.Open() {
-			awaited = append(awaited, rows[i].Booking)
-		}
-	}
-	dues, err := a.dues(ctx, awaited...)
-	for i := range rows {
-		rows[i].Dues = dues[rows[i].Booking]
-	}
-	return err
-}
-
 // lateDues is dues for the bookings b that meet a condition, and have a guest who may land after the first night.
 func (a *asking) lateDues(ctx context.Context, condition string, args ...any) (map[core.ID][]core.Due, error) {
 	late, err := a.ids(ctx, `SELECT DISTINCT b.id FROM booking b CROSS JOIN booking_person p ON p.booking = b.booking
@@ -169,15 +155,13 @@ func (a *asking) fillMovesIn(ctx context.Context, rows []bookings.BookingRow, nu
 	return err
 }
 
-// onlyStartsWork is [core.Arrival.OnlyStartsWork].
-func (a *asking) onlyStartsWork(ctx context.Context, guest core.ID, lands core.Instant) (bool, error) {
-	if !core.MayLackTime(lands) {
-		return false, nil
+// arrivalAsOf folds an arrival's earlier entries, or all of them if then is zero. It is nil if there were none.
+func (a *asking) arrivalAsOf(ctx context.Context, guest core.ID, then core.Clock) (*core.Arrival, error) {
+	entries, err := entriesWhere(ctx, a.querier, "aggregate = record(?) AND +outcome = {outcome: applied} AND +clock <= ?",
+		guest, cmp.Or(then, math.MaxInt64))
+	if err != nil || len(entries) == 0 {
+		return nil, err
 	}
-	mayBeInUK, err := one(ctx, a, "SELECT 1 FROM arrival WHERE airport = '' AND arrival = record(?)", []any{guest}, nil)
-	if !mayBeInUK {
-		return false, err
-	}
-	arrival, err := a.arrivalAsOf(ctx, guest, 0)
-	return arrival != nil && arrival.OnlyStartsWork(), err
+	was, _ := core.FoldArrival(a.sys, foldable(entries))
+	return was, nil
 }

@@ -9,6 +9,7 @@ import (
 	"settle.example/settle/internal/written"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 )
 
 // Bookings implements [query.Queries].
@@ -173,11 +174,11 @@ func (a *asking) guestsNamed(ctx context.Context, text string) ([]int64, error) 
 		if err != nil {
 			return nil, err
 		}
-		current, err := a.presentGuests(ctx, b.id, namesIn(fields))
+		current, err := a.presentGuests(ctx, b.id, guests.NamesIn(fields))
 		if err != nil {
 			return nil, err
 		}
-		if written.Holds(written.Fold(strings.Join(append(current, namesIn(fields)...), " ")), text) {
+		if written.Holds(written.Fold(strings.Join(append(current, guests.NamesIn(fields)...), " ")), text) {
 			named = append(named, b.row)
 		}
 	}

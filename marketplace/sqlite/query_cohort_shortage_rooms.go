@@ -10,6 +10,7 @@ import (
 	"settle.example/settle/marketplace/bookings/cohort"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 )
 
 // offeredRoom is a room that a search can find.
@@ -122,7 +123,7 @@ func (a *asking) closeForHosts(ctx context.Context, rooms map[int64]*offeredRoom
 		return err
 	}
 	policy, err := a.roomClearance(ctx, command.RoomPlace{})
-	if err != nil || !policy.Required && len(away)+len(merges.AllKept())+len(a.formerUsers()) == 0 {
+	if err != nil || !policy.Required && len(away)+len(merges.AllKept())+len(members.FormerUsers(trialView{ctx, a})) == 0 {
 		return err
 	}
 	type listing struct {
@@ -154,14 +155,14 @@ func (a *asking) closeForHosts(ctx context.Context, rooms map[int64]*offeredRoom
 
 // countBedOnce closes the nights that are booked or already counted in a listing that may be the same bed.
 func (a *asking) countBedOnce(ctx context.Context, r *offeredRoom, listing command.RoomPlace, counted *cohort.Market) error {
-	if doubtful, err := (storeIndex{ctx, a}).mayBeListedTwice(listing.Host); err != nil || !doubtful {
+	if doubtful, err := members.MayBeListedTwice(trialView{ctx, a}, listing.Host); err != nil || !doubtful {
 		return err
 	}
 	folded, err := trialView{ctx, a}.Room(listing.ID)
 	if err != nil {
 		return err
 	}
-	taken, err := a.maybeTakenIn(ctx, counted, folded)
+	taken, err := counted.MaybeTaken(trialView{ctx, a}, folded)
 	r.close(taken...)
 	counted.Rooms = append(counted.Rooms, cohort.Room{Room: folded, Free: r.free})
 	return err

@@ -5,51 +5,8 @@ import (
 	"slices"
 
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/today"
-	"settle.example/settle/marketplace/volunteers/match"
 )
-
-// readBusyVolunteers follows readPairings. A lead may answer for hundreds of volunteers, so it reads only those who could
-// have a clash or be over their limit.
-func (a *asking) readBusyVolunteers(ctx context.Context, rows *today.Rows) error {
-	var people []core.ID
-	accepted, soon := map[core.ID]int{}, map[core.ID]int{}
-	merges, err := storeIndex{ctx, a}.Merges()
-	if err != nil {
-		return err
-	}
-	for _, p := range rows.Pairings {
-		p.Volunteer = merges.Kept(p.Volunteer)
-		if p.State != core.PairingAccepted || p.VolunteerLeft {
-			continue
-		}
-		if accepted[p.Volunteer]++; accepted[p.Volunteer] == 2 {
-			people = append(people, p.Volunteer)
-		}
-		if p.Kind.Latest(p.At) > a.now && p.At.Date() <= a.today+guests.PickupAhead+1 {
-			soon[p.Volunteer]++
-		}
-	}
-	for _, person := range people {
-		profiles, err := storeIndex{ctx, a}.Descriptions(person)
-		if err != nil {
-			return err
-		}
-		if soon[person] < 2 && !slices.ContainsFunc(profiles, func(e *core.Entry) bool {
-			f, ok := e.Fact.(*core.VolunteerDescribed)
-			return ok && f.Limit > 0 && f.Limit < accepted[person]
-		}) {
-			continue
-		}
-		load, err := match.WorkloadOf(trialView{ctx, a}, person)
-		if err != nil {
-			return err
-		}
-		rows.BusyVolunteers = append(rows.BusyVolunteers, load)
-	}
-	return nil
-}
 
 // readOutdatedHelp finds help that was accepted for someone who will not be here. For a pickup, that is a gap.
 func (a *asking) readOutdatedHelp(ctx context.Context, rows *today.Rows) (err error) {

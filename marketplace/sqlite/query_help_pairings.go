@@ -59,7 +59,7 @@ func (a *asking) fillOpenPairing(ctx context.Context, r *volunteers.PairingRow) 
 		return err
 	}
 	if waiting.IsOuting(r.Kind) {
-		words, err := a.offerWords(ctx, r.Offer)
+		words, err := volunteers.WordsOfOffer(trialView{ctx, a}, r.Offer)
 		if err != nil {
 			return err
 		}
@@ -219,23 +219,11 @@ func (a *asking) readSearches(ctx context.Context, rows *today.Rows) error {
 	return err
 }
 
-// readWishesToMove opens the recent notes that may hold one.
-func (a *asking) readWishesToMove(ctx context.Context, rows *today.Rows) error {
-	noted, err := collect(ctx, a, `SELECT p.id, p.arrival, o.volunteer, p.guest_org FROM pairing p CROSS JOIN offer o ON o.offer = p.offer
+// readNotedHelp reads the recent notes that may hold a wish to move.
+func (a *asking) readNotedHelp(ctx context.Context, rows *today.Rows) (err error) {
+	rows.WishesToMove, err = collect(ctx, a, `SELECT p.id, p.arrival, o.volunteer, p.guest_org FROM pairing p CROSS JOIN offer o ON o.offer = p.offer
 		WHERE p.noted_at > 0 AND p.noted_at > ? AND o.kind <> {help: pickup}`, []any{a.now - volunteers.BuddyDays*day},
 		func(w *today.WishToMove) []any { return []any{&w.Pairing, &w.Arrival, &w.Volunteer, &w.Org} })
-	for _, w := range noted {
-		if !a.actsFor(w.Org) {
-			continue
-		}
-		details, err := a.pairingDetails(ctx, w.Pairing, w.Arrival)
-		if err != nil {
-			return err
-		}
-		if w.On = details.WantsToMove; !w.On.IsZero() {
-			rows.WishesToMove = append(rows.WishesToMove, w)
-		}
-	}
 	return err
 }
 

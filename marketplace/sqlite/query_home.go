@@ -114,12 +114,12 @@ func (a *asking) fillRent(ctx context.Context, trusts map[string]*roster.Trust) 
 	if err != nil {
 		return err
 	}
-	src := a.taskSource(ctx)
+	src := a.lookups(ctx)
 	for org, t := range trusts {
 		t.Unchecked = slices.ContainsFunc(unchecked, func(code string) bool { return a.sys.OrgOn(code, a.today) == org })
-		rent := src.reviewRent(org)
-		t.Rent = rent.months.Where(func(m payment.MonthProgress) bool { return m.Ended })
-		t.NoPayer = rent.noTerms || slices.ContainsFunc(t.Rent, func(m payment.MonthProgress) bool { return m.NoPayer > 0 })
+		rent := src.RentReview(org)
+		t.Rent = rent.Months.Where(func(m payment.MonthProgress) bool { return m.Ended })
+		t.NoPayer = rent.NoPayers || slices.ContainsFunc(t.Rent, func(m payment.MonthProgress) bool { return m.NoPayer > 0 })
 	}
 	return src.err
 }

@@ -7,6 +7,7 @@ import (
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/volunteers"
@@ -182,7 +183,7 @@ func (a *asking) journeyPairings(ctx context.Context, ids ...core.ID) (map[core.
 func (a *asking) newcomer(ctx context.Context, id core.ID) (string, error) {
 	if arrival := a.folded[id]; arrival != nil {
 		fields, err := arrival.OpenedBy(a.me, a.open(ctx))
-		if name := nameIn(fields); err != nil || name != "" {
+		if name := guests.NameIn(fields); err != nil || name != "" {
 			return name, err
 		}
 	}
@@ -191,7 +192,7 @@ func (a *asking) newcomer(ctx context.Context, id core.ID) (string, error) {
 		return name, err
 	}
 	fields, err := a.pastoralCopy(ctx, id)
-	return cmp.Or(nameIn(fields), alias, someone), err
+	return cmp.Or(guests.NameIn(fields), alias, someone), err
 }
 
 // pastoralCopy returns an arrival's sealed fields for its pastoral person; nil for anybody else.

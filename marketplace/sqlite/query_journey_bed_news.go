@@ -60,7 +60,7 @@ func (a *asking) noteLowerBill(ctx context.Context, b *arrivals.JourneyBed, gues
 	if guest.hasSentBill || b.State != core.StateArrived || b.ArrivedOn <= b.Dates.From+1 || b.Dates.To <= a.today {
 		return nil
 	}
-	pay, err := a.whoPays(ctx, b.Booking)
+	pay, err := decide(ctx, a, func(l *lookups) payment.Stay { return l.WhoPays(b.Booking) })
 	terms := pay.For(guest.id).Terms
 	hadShare := terms.Payer == core.PayerGuest || terms.Nights > 0 && terms.Nights < b.Dates.Nights()
 	if hadShare {
@@ -120,7 +120,7 @@ func (a *asking) staysWithNewTerms(ctx context.Context, since map[core.ID]core.I
 }
 
 func (a *asking) termsByBooking(ctx context.Context, wanted map[core.ID]core.Instant) (map[core.ID]payment.Stay, error) {
-	stays, err := a.termsOfStays(ctx, slices.Collect(maps.Keys(wanted)))
+	stays, err := decide(ctx, a, func(l *lookups) []payment.Stay { return l.Rent().WhoPaysEach(slices.Collect(maps.Keys(wanted))) })
 	byBooking := map[core.ID]payment.Stay{}
 	for _, s := range stays {
 		byBooking[s.Booking] = s

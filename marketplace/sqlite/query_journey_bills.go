@@ -6,6 +6,7 @@ import (
 
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/payment"
 )
 
 // What a guest pays is compared with her last pack whenever Home or Arrivals loads. Unless she shares a room, it only
@@ -39,8 +40,8 @@ func (a *asking) fillBills(ctx context.Context, people []traveller, live map[cor
 		return nil
 	}
 	basis := billBasis{members: a.members, reader: a.me, today: a.today}
-	_, err := one(ctx, a, "SELECT count(*), ifnull(sum(entry), 0) FROM statement WHERE kind IN (?, ?, ?, ?, ?)",
-		append(slices.Clip(paymentKinds), core.StayImported{}.Kind()), &basis.terms[0], &basis.terms[1])
+	_, err := one(ctx, a, "SELECT count(*), ifnull(sum(entry), 0) FROM statement WHERE kind IN list(?)",
+		[]any{kindsOf(append(slices.Clip(payment.TermKinds), core.StayImported{})...)}, &basis.terms[0], &basis.terms[1])
 	if err != nil {
 		return err
 	}
@@ -91,7 +92,7 @@ func (a *asking) workOutBills(ctx context.Context, people []traveller, live map[
 				continue
 			}
 			if !b.RentChanged.IsZero() { // only the whole booking has its earlier rents
-				stay, err = a.whoPays(ctx, b.Booking)
+				stay, err = decide(ctx, a, func(l *lookups) payment.Stay { return l.WhoPays(b.Booking) })
 			}
 			_, own := stay.For(p.id).Parts()
 			b.News.Bill = arrivals.Bill{Booking: b.Booking, Rent: own.Rent, From: own.Nights.From}

@@ -15,12 +15,6 @@ func (a *asking) contactHistory(ctx context.Context, person core.ID) (members.Co
 	return members.ContactHistoryOf(trialView{ctx, a}, person)
 }
 
-// hostsPhone returns the number that was sent with an acceptance, corrected if this computer can read the host's record.
-func (a *asking) hostsPhone(ctx context.Context, r *core.Room, sent map[core.Field]string) (string, error) {
-	history, err := a.contactHistory(ctx, r.HostPerson())
-	return history.Current(sent[core.FieldPhone]), err
-}
-
 // Contact returns how to reach a member, as far as this computer may read it.
 func (s *Store) Contact(ctx context.Context, person core.ID) (members.ContactDetails, error) {
 	return get(ctx, s.ask, func(a *asking) (members.ContactDetails, error) {

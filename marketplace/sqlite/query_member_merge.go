@@ -20,15 +20,6 @@ func (a *asking) withDuplicates(ctx context.Context, person core.ID) (string, er
 	return list(append(merges.Duplicates(person), person)), err
 }
 
-// toBeTold returns who hears about a volunteer's match. Someone with a computer cannot answer for the offers of a merged
-// record, so leads go on contacting them by that record's details.
-func (a *asking) toBeTold(ctx context.Context, volunteer core.ID) (core.ID, error) {
-	kept, err := a.kept(ctx, volunteer)
-	if err != nil || a.sys.Reachable(kept) {
-		return volunteer, err
-	}
-	return kept, nil
-}
 
 // duplicatesOf names the records that were merged into a member's.
 func (a *asking) duplicatesOf(ctx context.Context, merges command.Merges, kept core.ID) (all []members.DuplicateRecord, _ error) {

@@ -90,8 +90,9 @@ func (s *Store) HostYears(ctx context.Context, person core.ID) ([]nights.HostYea
 		if err := a.describeStays(ctx, stays); err != nil {
 			return err
 		}
-		if err := a.planFromLandings(ctx, stays); err != nil {
-			return err
+		src := a.lookups(ctx)
+		if src.Rent().PlanFromLandings(stays); src.err != nil {
+			return src.err
 		}
 		l := nights.Lettings{Stays: stays}
 		err = a.fillLettings(ctx, &l, person)
@@ -101,23 +102,6 @@ func (s *Store) HostYears(ctx context.Context, person core.ID) ([]nights.HostYea
 	return years, err
 }
 
-// planFromLandings leaves out the nights that a late guest will miss, so that a host expects what the exports will pay.
-func (a *asking) planFromLandings(ctx context.Context, stays []nights.Stay) error {
-	for i := range stays {
-		s := &stays[i]
-		if s.Paid.Nights() > 0 || s.Planned.Nights() <= 0 || s.Imported != nil {
-			continue
-		}
-		pay, err := a.whoPays(ctx, s.Booking)
-		if err != nil {
-			return err
-		}
-		if days := pay.Days(); days.Undecided && days.Paid.From > s.Planned.From {
-			s.Planned.From, s.Began = days.Paid.From, days.Paid.From
-		}
-	}
-	return nil
-}
 
 // hostedBy selects the homes or rooms of the person in ?1, including those that leads manage for them.
 const hostedBy = "host = ?1 OR owner = ?1 AND host IS NULL"

@@ -83,7 +83,8 @@ func (a *asking) stayNews(ctx context.Context) (*probable.News, error) {
 	if err := a.readMessages(ctx, &rows); err != nil {
 		return nil, err
 	}
-	if err := a.readDenials(ctx, &rows); err != nil {
+	denials, err := probable.Denials(trialView{ctx, a})
+	if err != nil {
 		return nil, err
 	}
 	incidents, err := safety.Incidents(trialView{ctx, a})
@@ -97,18 +98,10 @@ func (a *asking) stayNews(ctx context.Context) (*probable.News, error) {
 	reminders, err := diary.Reminders(trialView{ctx, a}, math.MaxInt)
 	return &probable.News{
 		Reader: a.me.Person, Now: a.now, Upgraded: upgraded,
-		Incidents: incidents, Reminders: reminders, Messages: rows.Messages, NotMovedIn: rows.NotMovedIn,
+		Incidents: incidents, Reminders: reminders, Messages: rows.Messages, NotMovedIn: denials,
 	}, err
 }
 
-func (a *asking) readDenials(ctx context.Context, rows *today.Rows) error {
-	denials, err := a.s.statements(ctx, a.querier, core.NotMovedIn{}.Kind())
-	rows.NotMovedIn = map[core.NotMovedIn]core.Date{}
-	for _, s := range denials {
-		rows.NotMovedIn[*s.Fact.(*core.NotMovedIn)] = s.Clock.Instant().Date()
-	}
-	return err
-}
 
 // readClosedGuests reads the people whom journeysUnderWay leaves out, although they may be in their room or have sent an email.
 func (a *asking) readClosedGuests(ctx context.Context, rows *today.Rows) (err error) {

@@ -1,176 +1,171 @@
 package sqlite
 
 import (
-	"context"
-	"slices"
+	"encoding/hex"
+"context"
+"slices"
 
+"settle.example/settle/marketplace/arrivals"
+"settle.example/settle/marketplace/core"
+"settle.example/settle/marketplace/notice"
+"settle.example/settle/marketplace/notice/coming"
+"settle.example/settle/marketplace/privacy/visibility"
+"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/bookings"
-	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/members"
-	"settle.example/settle/marketplace/notice"
-	"settle.example/settle/marketplace/today"
 )
 
-// Notices implements [notice.Source]. Only the person, the leads of either side and the node see them.
-func (s *Store) Notices(ctx context.Context, about core.ID) (all []notice.Notice, err error) {
-	err = s.ask(ctx, func(a *asking) error {
-		orgs := a.affairs(ctx).Orgs
-		if a.isNamedNode() {
-			orgs = slices.Concat(orgs, a.orgCodes(a.me.Org))
-		}
-		rows, err := a.agreements(ctx, orgs, about)
-		if err != nil {
-			return err
-		}
-		if all, err = a.noticesForUser(ctx, rows); err != nil {
-			return err
-		}
-		src := a.taskSource(ctx)
-		for i, n := range all {
-			if i == 0 || n.Agreement != all[i-1].Agreement {
-				src.keep(n.Describe(src.View()))
-				src.keep(a.fillEmailTerms(ctx, n.Agreement))
-				src.keep(a.fillLeadsNumber(ctx, n.Agreement))
-				n.Guest, n.Needs = src.GuestName(n.ID, n.Arrival), src.BookingRow(n.ID).Needs
-			}
-			if n.Call != "" {
-				src.keep(a.introduceByLead(ctx, n.Agreement))
-			}
-		}
-		return src.err
-	})
-	return all, err
-}
+// Notices returns the desk that decides who is told what. Its rows are in the lookups_notice files.
+func (l *lookups) Notices() *notice.Desk { return notice.NewDesk(l) }
 
-func (a *asking) isNamedNode() bool {
-	node := a.sys.NodeOf(a.me.Org, a.today)
-	return node.Active && node.Device == a.self
-}
-
-// noticesForUser asks nobody to phone themselves, or to chase someone who is stopped. It shows a host no news that
-// is waiting for a lead, even if they are a lead too.
-func (a *asking) noticesForUser(ctx context.Context, rows []notice.Agreement) ([]notice.Notice, error) {
-	onHold := map[core.ID]bool{} // until the lead has decided whether they go ahead
-	for i := range rows {
-		g := &rows[i]
-		g.Own = !g.Person.IsZero() && g.Person == a.me.Person
-		stopped, err := a.isWithStopped(ctx, g)
-		if err != nil {
-			return nil, err
-		}
-		if stopped { // their computer may not show what it holds
-			g.Delivery = nil
-		}
-		ended := g.Stage == notice.Cancelled || g.Stage == notice.Withdrawn || g.Departure.EndsStay() // they must hear of that
-		g.ForCoordinator = stopped && ended && !a.me.Roles.Has(core.RoleCoordinator)
-		if g.Stopped = stopped && !ended; g.Stopped { // they are not told of new plans, so no lead should read those out
-			g.FirstNight, g.Unconfirmed = bookings.FirstNight{}, false
-			g.Lands, g.Moved, g.NumberAt, g.NameAt, g.Sharers, g.Heard = 0, 0, 0, 0, nil, notice.Heard{}
-		} else if err := a.fillNote(ctx, g); err != nil {
-			return nil, err
-		}
-		if g.Stage == notice.Confirmed {
-			plan, err := a.recheck(ctx, g.Arrival)
-			if err != nil {
-				return nil, err
-			}
-			onHold[g.ID] = plan != nil && plan.IsRuledOut(g.ID)
-		}
-	}
-	all := slices.DeleteFunc(notice.Of(rows, a.now), func(n notice.Notice) bool { return n.Own && n.LeftEarly })
-	for i := range all {
-		if all[i].Stopped || onHold[all[i].ID] || all[i].Person == a.me.Person {
-			all[i].Call = ""
-		}
-		all[i].LeftToOthers = all[i].Call != "" && all[i].IsAwaited(a.now) && !a.actsFor(all[i].Org)
-		if n := &all[i]; n.Call != "" && n.OnlyLacksNumber() {
-			if err := a.introduceByLead(ctx, n.Agreement); err != nil {
-				return nil, err
-			}
-			if guests := n.Introduction.Guests; len(guests) == 1 && guests[0].Phone == "" { // adding one briefs the driver again
-				n.Call = ""
-			}
-		}
-	}
-	return all, nil
-}
-
-func (a *asking) isWithStopped(ctx context.Context, g *notice.Agreement) (bool, error) {
-	if !g.Room.IsZero() {
-		return a.isStopped(ctx, g.Room)
-	}
-	clearance, err := a.helpClearance(ctx, g.Person, g.Help)
-	return clearance.Stopped, err
-}
-
-// reach treats an erased address as none.
-func (a *asking) reach(ctx context.Context, person core.ID) (r notice.Reach, err error) {
-	p := a.sys.Persons[person]
-	if p == nil {
-		return r, nil
-	}
-	r.UsesSettle, r.HasLeft, r.Node = a.sys.Reachable(person), a.sys.HasLeft(person, 0), a.sys.NodeOf(p.Org, a.today)
-	if r.Contact, err = members.ContactChoicesOf(trialView{ctx, a}, person); err != nil || r.Contact.EmailIn.IsZero() {
-		return r, err
-	}
-	if erased, err := isErased(ctx, a.querier, r.Contact.EmailIn); erased || err != nil {
-		r.Contact.EmailIn = core.Ref{}
-		return r, err
-	}
-	by, err := a.devices(ctx, "SELECT author FROM notice WHERE outcome = {notice: refused} AND address = ?",
-		core.SubjectOf(r.Contact.EmailIn))
-	r.Refused = slices.ContainsFunc(by, a.sys.WasNamed)
-	return r, err
-}
-
-func (a *asking) noticesGiven(ctx context.Context, about []core.ID) (map[core.ID][]notice.Given, error) {
-	all, _, err := a.noticesAndTries(ctx, about)
-	return all, err
-}
-
-// noticesAndTries returns the notices in the log by what they are about, and the unanswered calls since the last answered one.
-// Both are oldest first.
-func (a *asking) noticesAndTries(ctx context.Context, about []core.ID) (
-	all map[core.ID][]notice.Given, tries map[core.ID][]notice.Try, _ error,
-) {
-	all, tries = map[core.ID][]notice.Given{}, map[core.ID][]notice.Try{}
-	return all, tries, a.each(ctx, `SELECT n.about, n.person, n.kind, n.cause, n.reminder, n.outcome, n.at, n.author, n.address,
-			e.clock, ifnull(t.value, '')
-		FROM notice n CROSS JOIN entry e ON e.aggregate = n.statement AND +e.outcome = {outcome: applied}
-			LEFT JOIN text t ON t.entry = e.id AND t.field = :fieldTerms
-		WHERE n.about IN ids(:about) ORDER BY n.at, n.statement`, params{"about": list(about), "fieldTerms": bookings.FieldTerms}.Args(), func(scan scanner) error {
-		var g notice.Given
-		var author core.DeviceID
-		var call core.ID
-		err := scan(&g.Key.About, &g.Key.Person, &g.Key.Kind, &g.Key.Cause, &g.Key.Reminder, &g.Outcome, &g.At, &author, &call, &g.Clock, &g.Terms)
-		g.Address = call
-		switch id := g.Key.About; {
-		case g.Key.Kind == notice.TaskGiveNumber: // that call was to the guest
-		case g.NeedsAnotherLead() && a.sys.Devices[author] != nil && a.sys.Devices[author].Person == g.Key.Person:
-		case g.Outcome == noticeUnanswered:
-			tries[id] = append(tries[id], notice.Try{ID: call, Key: g.Key, At: g.At})
-		case g.Outcome == noticeUndone:
-			tries[id] = slices.DeleteFunc(tries[id], func(t notice.Try) bool { return t.ID == call })
-		case g.Outcome == core.NoticePhoned && g.Address != core.SubjectOf(core.Ref{}):
-			g.Outcome, g.ByLead = core.NoticeMailed, true
-			all[id] = append(all[id], g)
-		case g.Outcome == core.NoticePhoned:
-			all[id], tries[id] = append(all[id], g), nil
-		case a.sys.WasNamed(author) || g.IsBounce():
-			all[id] = append(all[id], g)
-		}
-		return err
-	})
+// Notices implements [notice.Source].
+func (s *Store) Notices(ctx context.Context, about core.ID) ([]notice.Notice, error) {
+	return answer(ctx, s, func(l *lookups) []notice.Notice { return l.Notices().Notices(about) })
 }
 
 // CallsToMake counts the people whom the user has to phone. It is much quicker than [Store.Notices].
 func (s *Store) CallsToMake(ctx context.Context) (int, error) {
-	var rows today.Rows
-	err := s.ask(ctx, func(a *asking) error {
-		if len(a.affairs(ctx).Orgs) == 0 {
+	return answer(ctx, s, func(l *lookups) int { return l.Notices().CallsToMake() })
+}
+
+// Requests returns the notices of each booking or pairing, followed by the request that began it.
+func (s *Store) Requests(ctx context.Context, ids []core.ID) (all map[core.ID][]notice.Notice, err error) {
+	err = s.askAbout(ctx, visibility.Stays, func(a *asking) (err error) {
+		all, err = decide(ctx, a, func(l *lookups) map[core.ID][]notice.Notice { return l.Notices().Requests(ids) })
+		return err
+	})
+	return all, err
+}
+
+// Referenced returns the bookings, pairings and arrivals whose IDs start with the reference in an email.
+func (s *Store) Referenced(ctx context.Context, reference string) (all []core.ID, err error) {
+	err = s.askAbout(ctx, visibility.Stays, func(a *asking) error {
+		prefix, invalid := hex.DecodeString(reference)
+		if invalid != nil || len(prefix) == 0 {
 			return nil
 		}
-		return a.readNotices(ctx, &rows)
+		last := slices.Concat(prefix, slices.Repeat([]byte{0xff}, len(core.ID{})))
+		all, err = a.ids(ctx, `SELECT id FROM booking WHERE id BETWEEN :prefix AND :last
+			UNION ALL SELECT id FROM pairing WHERE id BETWEEN :prefix AND :last
+			UNION ALL SELECT a.id FROM aggregate g CROSS JOIN arrival a ON a.arrival = g.id WHERE g.subject BETWEEN :prefix AND :last`,
+			params{"prefix": prefix, "last": last})
+		return err
 	})
-	return notice.CountPeople(rows.CallSheet, (*notice.Notice).NeedsCall), err
+	return all, err
 }
+
+// Untold returns an arrival's needs whose host or driver has yet to be told who is coming and when.
+func (s *Store) Untold(ctx context.Context, arrival core.ID) ([]arrivals.Want, error) {
+	return answer(ctx, s, func(l *lookups) (all []arrivals.Want) {
+		if l.Keep(l.a.requireArrival(ctx, arrival)); l.err != nil {
+			return nil
+		}
+		agreed, err := collect(ctx, l.a, `SELECT b.id, b.guest_org FROM booking_person p CROSS JOIN booking b ON b.booking = p.booking
+				WHERE p.arrival = :guest AND p.left_on IS NULL AND b.state = {booking: confirmed}
+			UNION ALL SELECT p.id, p.guest_org FROM pairing p CROSS JOIN offer o ON o.offer = p.offer
+				WHERE p.arrival = :guest AND p.state = {pairing: accepted} AND o.kind = {help: pickup}`,
+			params{"guest": arrival}.Args(), func(r *sharing) []any { return []any{&r.about, &r.org} })
+		l.Keep(err)
+		for _, row := range agreed {
+			if need, isUntold := l.Notices().UntoldNeed(row.about, row.org); isUntold {
+				all = append(all, need)
+			}
+		}
+		return all
+	})
+}
+
+// Plan implements [coming.Source]. It is empty for someone who is on neither side of the booking, or is not the volunteer.
+func (s *Store) Plan(ctx context.Context, id core.ID) (coming.Plan, error) {
+	return answer(ctx, s, func(l *lookups) coming.Plan {
+		if help := l.OwnHelp(id); !help.ID.IsZero() {
+			return help
+		}
+		if r, _ := l.managedBooking(id); r != nil {
+			return l.Notices().StayPlan(id)
+		}
+		return coming.Plan{}
+	})
+}
+
+// Conversation implements [notice.ConversationSource].
+func (s *Store) Conversation(ctx context.Context, booking core.ID) (notice.Conversation, error) {
+	return answer(ctx, s, func(l *lookups) notice.Conversation {
+		if r, b := l.managedBooking(booking); r != nil {
+			return l.Notices().Conversation(r, b)
+		}
+		return notice.Conversation{}
+	})
+}
+
+// managedBooking returns nil twice if the user may see the booking but is on neither side.
+func (l *lookups) managedBooking(id core.ID) (*core.Room, *core.Booking) {
+	a := l.a
+	if l.Keep(a.requireBooking(l.ctx, id)); l.err != nil {
+		return nil, nil
+	}
+	r, b, err := a.booking(l.ctx, id)
+	l.Keep(err)
+	if err != nil || a.me.Person.IsZero() || r.SideOf(a.sys, b, a.me, a.today) == core.SideNone {
+		return nil, nil
+	}
+	return r, b
+}
+
+// DueEmails returns what this device must send now. That is nothing unless it is its trust's named node. began is when
+// it first had a relay.
+func (s *Store) DueEmails(ctx context.Context, began core.Instant) ([]notice.Email, error) {
+	return answer(ctx, s, func(l *lookups) []notice.Email { return l.dueEmails(began, false) })
+}
+
+// DueEmailsOverTLS is [Store.DueEmails] for a relay that is reached over TLS. Only these emails can name a guest.
+func (s *Store) DueEmailsOverTLS(ctx context.Context, began core.Instant) ([]notice.Email, error) {
+	return answer(ctx, s, func(l *lookups) []notice.Email { return l.dueEmails(began, true) })
+}
+
+func (l *lookups) dueEmails(began core.Instant, isOverTLS bool) []notice.Email {
+	desk := l.Notices()
+	if !desk.IsNamedNode() {
+		return nil
+	}
+	mailing := desk.Mailing(began, isOverTLS)
+	return append(l.maskedEmails(mailing), desk.DueContactEmails(mailing)...)
+}
+
+// maskedEmails writes each person's emails from what their own pages would show.
+func (l *lookups) maskedEmails(mailing notice.Mailing) (all []notice.Email) {
+	write := func(l *lookups) []notice.Email { return l.Notices().DueEmails(mailing) }
+	emails := write(l)
+	if len(emails) == 0 {
+		return nil
+	}
+	rule, err := safety.Guards{}.KeptAway(l.View())
+	if l.Keep(err); l.err != nil {
+		return nil
+	}
+
+	isRewritten := map[core.ID]bool{}
+	for _, e := range emails {
+		m, err := l.a.maskFor(l.ctx, rule, core.Actor{Person: e.Person})
+		l.Keep(err)
+		switch {
+		case m == nil:
+			all = append(all, e)
+		case !isRewritten[e.Person]:
+			theirs, err := decide(l.ctx, l.a.behind(m), write)
+			l.Keep(err)
+			isRewritten[e.Person] = true
+			all = append(all, slices.DeleteFunc(theirs, func(x notice.Email) bool { return x.Person != e.Person })...)
+		}
+	}
+	return all
+}
+
+// These give other features the answers of that desk.
+
+func (l *lookups) UntoldDeparture(booking core.ID) bookings.EarlyDeparture {
+	return l.Notices().UntoldDeparture(booking)
+}
+
+func (l *lookups) DescribePlan(p *coming.Plan)         { l.Notices().DescribePlan(p) }
+func (l *lookups) OwnHelp(pairing core.ID) coming.Plan { return l.Notices().OwnHelp(pairing) }
+func (l *lookups) Introduce(g *notice.Agreement)       { l.Notices().Introduce(g) }

@@ -145,14 +145,15 @@ func (a *asking) readAreas(ctx context.Context, rows *today.Rows) (err error) {
 	return err
 }
 
-// overLocalCap returns which of some rooms are over the cap of the area that their postcode suggests.
-func (a *asking) overLocalCap(ctx context.Context, rooms []core.ID) (map[core.ID]bool, error) {
-	all, err := a.mismatchesWhere(ctx, "r.room IN (SELECT id FROM aggregate WHERE subject IN ids(?))", list(rooms), 0)
+// OverLocalCap implements [cohort.Records].
+func (l *lookups) OverLocalCap(rooms []core.ID) map[core.ID]bool {
+	all, err := l.a.mismatchesWhere(l.ctx, "r.room IN (SELECT id FROM aggregate WHERE subject IN ids(?))", list(rooms), 0)
+	l.Keep(err)
 	over := map[core.ID]bool{}
 	for _, m := range all {
 		for _, room := range m.Rooms {
 			over[room.ID] = room.OverCap
 		}
 	}
-	return over, err
+	return over
 }

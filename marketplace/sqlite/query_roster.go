@@ -242,7 +242,7 @@ func (q *rosterQuery) onFlight(ctx context.Context, w where) (found []core.ID, _
 	opened, err := q.personalAll(ctx, lasts)
 	for i, fields := range opened {
 		flight := fields[core.FieldFlight]
-		words := []string{nameIn(fields), people[i].Airport, flight, strings.ReplaceAll(flight, " ", "")}
+		words := []string{guests.NameIn(fields), people[i].Airport, flight, strings.ReplaceAll(flight, " ", "")}
 		if written.Holds(written.Fold(strings.Join(words, " ")), q.filter.Text) {
 			found = append(found, people[i].Arrival)
 		}

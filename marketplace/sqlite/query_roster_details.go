@@ -82,7 +82,7 @@ func (q *rosterQuery) assess(ctx context.Context, people []*roster.Person) error
 	if rows.Requested, err = q.requestedNights(ctx); err != nil {
 		return err
 	}
-	src, assessed := q.taskSource(ctx), map[core.ID]today.Person{}
+	src, assessed := q.lookups(ctx), map[core.ID]today.Person{}
 	for _, p := range today.Overview(src, &rows, today.OverviewFilter{GapFilter: arrivals.GapFilter{Within: q.filter.Days}}) {
 		assessed[p.Arrival] = p
 	}
@@ -127,7 +127,7 @@ func (q *rosterQuery) identify(ctx context.Context, people []*roster.Person) err
 			return err
 		}
 		facts := core.ArrivalFacts{Group: p.StaffGroup, At: p.Lands, Airport: p.Airport}
-		p.Name = cmp.Or(nameIn(fields), p.Name, facts.Alias())
+		p.Name = cmp.Or(guests.NameIn(fields), p.Name, facts.Alias())
 		p.Flight, p.StaffGroup = fields[core.FieldFlight], facts.Unsealed(fields).Group
 		if q.filter.Private && p.Providers.MayName {
 			p.Private = roster.PrivateOf(p.Providers, names, guests.PersonalOf(fields))

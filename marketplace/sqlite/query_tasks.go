@@ -2,11 +2,9 @@ package sqlite
 
 import (
 	"context"
-	"slices"
 
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/query"
-	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/today"
 )
 
@@ -48,7 +46,7 @@ func (a *asking) readAgenda(ctx context.Context, agenda *today.Agenda, q today.Q
 	if err != nil {
 		return nil, err
 	}
-	src := a.taskSource(ctx)
+	src := a.lookups(ctx)
 	*agenda = today.AgendaOf(src, rows, q)
 	return rows, src.err
 }
@@ -60,29 +58,26 @@ func (a *asking) taskRows(ctx context.Context, q today.Query) (rows *today.Rows,
 		return rows, nil
 	}
 	readers := []func(context.Context, *today.Rows) error{
-		a.readBookings, a.readTwins, a.readMaybeTwins, a.readLodgers, a.readDenials, a.readUncounted,
-		a.readPairings, a.readChecks, a.readEdits, a.readGaps, a.readLandings, a.readUnled,
-		a.readSearches, a.readWishesToMove, a.readWorkload, a.readNotices, a.readExpired,
-		a.readBusyVolunteers, a.readOutdatedHelp, a.readUnreadyRooms, a.readWrongClaims, a.readChangedRooms,
-		a.readUnfinishedRooms, a.readOfferedRooms,
-		a.readAwaitedHosts, a.readGiveaways, a.readNewNumbers, a.readOutings,
-		a.readMembers, a.readSetup, a.readAreas, a.readPledges, a.readMoves, a.readPlans, a.readMessages,
+		a.readBookings, a.readTwins, a.readLodgers, a.readPairings, a.readChecks, a.readEdits, a.readGaps, a.readLandings,
+		a.readUnled, a.readSearches, a.readNotedHelp, a.readWorkload, a.readExpired, a.readOutdatedHelp, a.readUnreadyRooms,
+		a.readWrongClaims, a.readChangedRooms, a.readUnfinishedRooms, a.readOfferedRooms, a.readMembers, a.readSetup,
+		a.readAreas, a.readMoves, a.readMessages,
 	}
 	if a.me.Device == a.self { // these depend on this device's keys and notes
-		readers = append(readers, a.readHomes, a.readComputer, a.readUndone, a.readHeldUp, a.readAccess, a.readHandovers, a.readSafety)
-		readers = append(readers, a.readEndedLogs, a.readStrayAnswers)
-		readers = append(readers, a.readDelivery, a.readIdle, a.readUnheard, a.readReminders)
-		readers = append(readers, a.readUncopied, a.readWaitingMatches)
+		readers = append(readers, a.readHomes, a.readComputer, a.readUndone, a.readHeldUp, a.readAwaited, a.readEndedLogs,
+			a.readStrayAnswers, a.readDelivery, a.readUncopied, a.readWaitingMatches)
 	}
 	for _, read := range readers {
 		if err := read(ctx, rows); err != nil {
 			return nil, err
 		}
 	}
-	coordinates := a.me.Roles.Has(core.RoleCoordinator)
-	if q.Brief && coordinates {
-		rows.OtherLeads = a.otherLeads(ctx)
+	src := a.lookups(ctx)
+	if today.Gather(src, rows, q); src.err != nil {
+		return nil, src.err
 	}
+
+	coordinates := a.me.Roles.Has(core.RoleCoordinator)
 	oversees := len(rows.OtherLeads) > 0
 	if rows.Listings, err = a.listingsWithProblems(ctx, q.Every || oversees); err != nil {
 		return nil, err
@@ -94,17 +89,14 @@ func (a *asking) taskRows(ctx context.Context, q today.Query) (rows *today.Rows,
 	if err := a.readClosedGuests(ctx, rows); err != nil {
 		return nil, err
 	}
-	return rows, a.readEvents(ctx, rows)
+	today.GatherEvents(src, rows)
+	return rows, src.err
 }
 
-// otherLeads leaves out anyone who is kept from a guest, because they do not get all of their trust's tasks.
-func (a *asking) otherLeads(ctx context.Context) map[string][]core.ID {
-	all, kept := map[string][]core.ID{}, safety.Guards{}.KeptFromGuests(trialView{ctx, a})
-	for id, p := range a.sys.Persons {
-		if p.Roles.Has(core.RoleLead) && id != a.me.Person && a.sys.Reachable(id) && !slices.Contains(kept, id) {
-			org := a.sys.OrgOn(p.Org, a.today)
-			all[org] = append(all[org], id)
-		}
-	}
-	return all
+// MayHaveUndecidedStays is a quick test of whether the user could have a task about uncounted or disputed nights.
+func (s *Store) MayHaveUndecidedStays(ctx context.Context) (bool, error) {
+	return answer(ctx, s, func(l *lookups) bool {
+		isDisputed := l.exists("SELECT 1 FROM booking WHERE disputed AND guest_org IN list(?)", list(l.Affairs().Orgs))
+		return isDisputed || len(today.Uncounted(l)) > 0
+	})
 }

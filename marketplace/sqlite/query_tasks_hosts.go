@@ -4,9 +4,7 @@ import (
 	"context"
 
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/imports"
 	"settle.example/settle/marketplace/today"
-	"settle.example/settle/marketplace/volunteers/match"
 )
 
 // readUnreadyRooms reads the rooms with a confirmed guest but no address or safety dates, for both sides.
@@ -29,41 +27,5 @@ func (a *asking) readWrongClaims(ctx context.Context, rows *today.Rows) (err err
 			"roomSuspended": core.RoomSuspended,
 			"roomRetired":   core.RoomRetired,
 		}.Args(), func(c *today.WrongClaim) []any { return []any{&c.Room, &c.Host, &c.Owner} })
-	return err
-}
-
-func (a *asking) readAwaitedHosts(ctx context.Context, rows *today.Rows) error {
-	if !a.me.Roles.Has(core.RoleLead | core.RoleCoordinator) {
-		return nil
-	}
-	v, seen := trialView{ctx, a}, map[core.ID]bool{}
-	all, err := v.Statements(core.HostAwaited{}.Kind())
-	for _, s := range all {
-		f, ok := s.Fact.(*core.HostAwaited)
-		if !ok || f.Room.IsZero() || seen[f.Room] || !a.actsFor(f.Org) {
-			continue
-		}
-		seen[f.Room] = true
-		if waits, err := one(ctx, a, "SELECT 1 FROM room WHERE owner IS NULL AND room = record(?)", []any{f.Room}, nil); err != nil {
-			return err
-		} else if !waits {
-			continue
-		}
-		r, err := v.Room(f.Room)
-		if err != nil {
-			return err
-		}
-		if host, err := imports.AwaitedHost(v, r); err != nil {
-			return err
-		} else if host.HostName != "" {
-			rows.AwaitedHosts = append(rows.AwaitedHosts, today.AwaitedHost{Room: r.ID, Name: host.HostName, Email: host.Email, Phone: host.Phone})
-		}
-	}
-	if len(all) > 0 && err == nil {
-		rows.AwaitedHelp, err = imports.AwaitedVolunteers(v)
-	}
-	if err == nil {
-		rows.Named, err = match.WaitingHelpers(v, all)
-	}
 	return err
 }

@@ -2,48 +2,10 @@ package sqlite
 
 import (
 	"context"
-	"slices"
 
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/notice"
 	"settle.example/settle/marketplace/today"
 )
-
-// readNotices reads the user's own news, and the calls that a lead has to make. It follows readGaps.
-func (a *asking) readNotices(ctx context.Context, rows *today.Rows) error {
-	orgs := a.affairs(ctx).Orgs
-	all, err := a.agreements(ctx, orgs, core.ID{})
-	if err != nil {
-		return err
-	}
-	notices, err := a.noticesForUser(ctx, all)
-	if err != nil {
-		return err
-	}
-	if len(orgs) > 0 {
-		rows.CallSheet = notice.CallSheet(notices)
-	}
-	rows.News = map[core.ID][]notice.Notice{}
-	for _, n := range notices {
-		if n.OnHome(a.now) {
-			rows.News[n.ID] = append(rows.News[n.ID], n)
-		}
-	}
-	for i := range all {
-		if all[i].Own && all[i].LeftEarly {
-			a.withholdDeparture(ctx, &all[i], rows)
-		}
-	}
-	return nil
-}
-
-// withholdDeparture also leaves the guest's next bed to another lead, if their trust has one besides the host.
-func (a *asking) withholdDeparture(ctx context.Context, g *notice.Agreement, rows *today.Rows) {
-	rows.Untold = append(rows.Untold, g.ID)
-	rows.Gaps = slices.DeleteFunc(rows.Gaps, func(gap today.Gap) bool {
-		return gap.About == g.ID && len(a.otherLeads(ctx)[a.sys.OrgOn(gap.Org, a.today)]) > 0
-	})
-}
 
 // readExpired reads the unanswered requests whose need nobody has met or asked about since. Those of an open call are
 // left to that call.
@@ -59,9 +21,9 @@ func (a *asking) readExpired(ctx context.Context, rows *today.Rows) (err error) 
 		UNION ALL SELECT p.id, p.arrival, o.volunteer, p.deadline, 1
 		FROM pairing p CROSS JOIN offer o ON o.offer = p.offer CROSS JOIN aggregate g ON g.subject = p.arrival
 			LEFT JOIN arrival v ON v.arrival = g.id
-		WHERE p.state = {pairing: asked} AND p.deadline < :now AND iif(p.at > 0, p.at > :now OR o.kind = :offerPickup AND p.at = :anyTimeToday, p.deadline > :since) AND p.guest_org IN list(:trusts)
+		WHERE p.state = {pairing: asked} AND p.deadline < :now AND iif(p.at > 0, p.at > :now OR o.kind = {help: pickup} AND p.at = :anyTimeToday, p.deadline > :since) AND p.guest_org IN list(:trusts)
 			AND (v.closed = 0 OR p.arrival IN (SELECT id FROM colleague)) AND `+turnHours+` IS NULL
-			AND (o.kind <> :offerPickup OR v.arranged = '' OR EXISTS (`+gapOpen+` AND x.kind = {gap: pickup}))
+			AND (o.kind <> {help: pickup} OR v.arranged = '' OR EXISTS (`+gapOpen+` AND x.kind = {gap: pickup}))
 			AND NOT EXISTS (SELECT 1 FROM pairing n CROSS JOIN offer f ON f.offer = n.offer WHERE n.arrival = p.arrival
 				AND f.kind = o.kind AND ((n.asked_at, n.id) > (p.asked_at, p.id) OR n.state = {pairing: accepted}))`,
 		params{
@@ -69,7 +31,6 @@ func (a *asking) readExpired(ctx context.Context, rows *today.Rows) (err error) 
 			"trusts":       list(a.affairs(ctx).Orgs),
 			"today":        a.today,
 			"since":        a.now - today.NewsDays*day,
-			"offerPickup":  core.OfferPickup,
 			"anyTimeToday": core.LandingOn(a.today),
 		}.Args(),
 		func(e *today.ExpiredRequest) []any {

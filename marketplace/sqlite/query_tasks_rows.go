@@ -6,15 +6,10 @@ import (
 
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/diary"
 	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/today"
 )
-
-func (a *asking) withAffairs(ctx context.Context, more ...any) []any {
-	return append([]any{list(a.affairs(ctx).People), list(a.affairs(ctx).Orgs)}, more...)
-}
 
 // overtaken is true if booking b is a request for nights that are held or confirmed for someone else. It stays open, in case they
 // cancel, but nobody should rely on it.
@@ -148,9 +143,9 @@ func (a *asking) listingsWithProblems(ctx context.Context, every bool) (all []to
 	}
 	const (
 		columns = "SELECT r.id, r.host_org, r.area, r.included, r.week, r.lapses FROM "
-		own     = " WHERE r.state = {room: live} AND r.host = ?3 AND "
-		managed = " WHERE r.state = {room: live} AND (r.host IS NULL AND r.host_org IN list(?2)" +
-			" OR r.host <> ?3 AND r.host IN ids(?1) AND r.host_left = 0) AND "
+		own     = " WHERE r.state = {room: live} AND r.host = :me AND "
+		managed = ` WHERE r.state = {room: live} AND (r.host IS NULL AND r.host_org IN list(:trusts)
+			OR r.host <> :me AND r.host IN ids(:people) AND r.host_left = 0) AND `
 		byHost = "room r INDEXED BY room_host"
 	)
 	fields := func(r *today.Listing) []any {
@@ -160,22 +155,27 @@ func (a *asking) listingsWithProblems(ctx context.Context, every bool) (all []to
 	if every {
 		limit = -1
 	}
+	args := params{
+		"me":          a.me.Person,
+		"people":      list(a.affairs(ctx).People),
+		"trusts":      list(a.affairs(ctx).Orgs),
+		"cap":         policy,
+		"reconfirmBy": a.today + today.ReconfirmDays,
+		"limit":       limit,
+	}.Args()
+
 	for _, q := range []struct {
 		problem                         today.ListingProblem
 		ownFrom, managedFrom, condition string
-		arg                             any
 	}{
-		{today.ListingIncomplete, byHost, "room r INDEXED BY room_pending", "r.pending = 1 AND ?4", true},
-		{today.ListingOverCap, roomsOverCap, roomsOverCap, "c.cap = ?4", policy},
-		{
-			today.ListingUnconfirmed, byHost, "room r INDEXED BY room_lapses",
-			"r.lapses <= ?4 AND r.lapses <> r.checked_until + 1", a.today + today.ReconfirmDays,
-		},
+		{today.ListingIncomplete, byHost, "room r INDEXED BY room_pending", "r.pending = 1"},
+		{today.ListingOverCap, roomsOverCap, roomsOverCap, "c.cap = :cap"},
+		{today.ListingUnconfirmed, byHost, "room r INDEXED BY room_lapses", "r.lapses <= :reconfirmBy AND r.lapses <> r.checked_until + 1"},
 	} {
-		l, args, from := today.Listings{Problem: q.problem}, a.withAffairs(ctx, a.me.Person, q.arg), q.managedFrom+managed+q.condition
+		l, from := today.Listings{Problem: q.problem}, q.managedFrom+managed+q.condition
 		l.Own, err = collect(ctx, a, columns+q.ownFrom+own+q.condition, args, fields)
 		if err == nil && len(a.affairs(ctx).Orgs) > 0 {
-			l.Managed, err = collect(ctx, a, columns+from+" LIMIT ?5", append(args, limit), fields)
+			l.Managed, err = collect(ctx, a, columns+from+" LIMIT :limit", args, fields)
 		}
 		if l.ManagedCount = len(l.Managed); err == nil && l.ManagedCount == limit {
 			_, err = one(ctx, a, "SELECT count(*) FROM "+from, args, &l.ManagedCount)
@@ -294,10 +294,5 @@ func (a *asking) readUnled(ctx context.Context, rows *today.Rows) (err error) {
 			WHERE closed = 0 AND at >= ? AND (at > ? OR at = ?) AND org IN list(?) GROUP BY org`,
 			[]any{startOf(a.today), a.now, core.LandingOn(a.today), list(unled)}, func(u *today.UnledOrg) []any { return []any{&u.Org, &u.Arrivals, &u.First} })
 	}
-	return err
-}
-
-func (a *asking) readReminders(ctx context.Context, rows *today.Rows) (err error) {
-	rows.Reminders, err = diary.Due(trialView{ctx, a})
 	return err
 }

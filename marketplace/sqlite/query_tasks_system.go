@@ -2,17 +2,13 @@ package sqlite
 
 import (
 	"context"
-	"slices"
-	"strings"
-
-	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/computer"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/members"
-	"settle.example/settle/marketplace/notice"
-	"settle.example/settle/marketplace/privacy/accesslog"
 	"settle.example/settle/marketplace/today"
 	"settle.example/settle/sync/oplog"
+	"slices"
+	"strings"
 )
 
 // readComputer reads what this device has observed about itself and its peers.
@@ -200,22 +196,6 @@ func (a *asking) readSetup(ctx context.Context, rows *today.Rows) error {
 		}
 		s.GuardianUnlisted = slices.ContainsFunc(guardians, func(g members.Guardian) bool { return g.Person == a.me.Person && !g.OwnDetails })
 	}
-	if a.me.Roles.Has(core.RoleLead | core.RoleCoordinator) {
-		v := trialView{ctx, a}
-		number, err := notice.OutOfHoursText(v, a.me.Org)
-		if err != nil {
-			return err
-		}
-		defaults, err := v.Statements(core.PaymentDefaultSet{}.Kind())
-		if err != nil {
-			return err
-		}
-		s.NoOutOfHours = number == ""
-		s.NoPayer = !slices.ContainsFunc(defaults, func(d command.Statement) bool {
-			f, ok := d.Fact.(*core.PaymentDefaultSet)
-			return ok && a.sys.OrgOn(f.Org, a.today) == a.sys.OrgOn(a.me.Org, a.today)
-		})
-	}
 	var hidden string
 	_, err := one(ctx, a, `SELECT EXISTS (SELECT 1 FROM room), EXISTS (SELECT 1 FROM booking),
 		EXISTS (SELECT 1 FROM arrival WHERE :isCoordinator OR org IN list(:trusts)),
@@ -235,7 +215,26 @@ func (a *asking) readSetup(ctx context.Context, rows *today.Rows) error {
 	return err
 }
 
-func (a *asking) readAccess(ctx context.Context, rows *today.Rows) (err error) {
-	rows.Access, err = accesslog.Alerts(trialView{ctx, a}, a.affairs(ctx).Orgs)
+// readAwaited reads what this computer cannot show yet, and what a stop hides from it.
+func (a *asking) readAwaited(ctx context.Context, rows *today.Rows) (err error) {
+	if a.mask != nil {
+		rows.Frozen = a.mask.frozen
+	}
+	if rows.Granters, err = a.granters(ctx); err != nil {
+		return err
+	}
+	rows.Awaited, err = a.countAwaited(ctx)
+	return err
+}
+
+// readDelivery looks at the whole system to see if it is idle, because a guest of any trust may need the user's room or help.
+func (a *asking) readDelivery(ctx context.Context, rows *today.Rows) (err error) {
+	if rows.Delivery, err = a.delivery(ctx); err != nil || !rows.Delivery.IsStale(a.now) {
+		return err
+	}
+	_, err = one(ctx, a, `SELECT NOT EXISTS (SELECT 1 FROM booking WHERE state = {booking: arrived})
+		AND NOT EXISTS (SELECT 1 FROM booking WHERE state = {booking: confirmed} AND starts <= :today + 7 AND ends >= :today)
+		AND NOT EXISTS (SELECT 1 FROM arrival WHERE at >= :midnight AND at < :weekEnd AND closed = 0)`,
+		params{"today": a.today, "midnight": startOf(a.today), "weekEnd": startOf(a.today + 8)}.Args(), &rows.Idle)
 	return err
 }

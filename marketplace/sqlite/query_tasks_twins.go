@@ -2,11 +2,6 @@ package sqlite
 
 import (
 	"context"
-	"maps"
-	"slices"
-
-	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/privacy/visibility"
 	"settle.example/settle/marketplace/today"
 )
 
@@ -27,58 +22,4 @@ func (a *asking) readTwins(ctx context.Context, rows *today.Rows) (err error) {
 			WHERE y.id < x.id AND c.booking <> b.booking`+overlap,
 		params{"today": a.today, "trusts": list(a.affairs(ctx).Orgs)}.Args(), func(t *today.Twin) []any { return []any{&t.Booking, &t.Other, &t.SameGuest, &t.SameBed} })
 	return err
-}
-
-// readMaybeTwins reads the overlapping bookings in listings that may be one bed, until both guests have arrived.
-func (a *asking) readMaybeTwins(ctx context.Context, rows *today.Rows) error {
-	index := storeIndex{ctx, a}
-	merges, err := index.Merges()
-	hosts := slices.AppendSeq(slices.Clone(merges.AllKept()), maps.Keys(a.formerUsers()))
-	if err != nil || len(hosts) == 0 || !a.seesAll(visibility.Stays) {
-		return err
-	}
-	pairs, err := collect(ctx, a, `SELECT b.id, c.id FROM room x CROSS JOIN booking b ON b.room = x.room
-			CROSS JOIN room y ON y.host = ifnull(x.host, x.owner) OR y.host IS NULL AND y.owner = ifnull(x.host, x.owner)
-			CROSS JOIN booking c ON c.room = y.room
-		WHERE ifnull(x.host, x.owner) IN ids(:hosts) AND y.room <> x.room
-			AND b.state IN ({booking: confirmed, arrived}) AND c.state IN ({booking: confirmed, arrived})
-			AND {booking: confirmed} IN (b.state, c.state) AND b.arrival <> c.arrival
-			AND min(b.ends, c.ends) > max(b.starts, c.starts, :today) AND b.guest_org IN list(:trusts)
-		ORDER BY c.starts, c.id`,
-		params{"today": a.today, "trusts": list(a.affairs(ctx).Orgs), "hosts": list(hosts)}.Args(), func(t *today.Twin) []any { return []any{&t.Booking, &t.Other} })
-	v := trialView(index)
-	for _, pair := range pairs {
-		room, err := v.RoomOfBooking(pair.Booking)
-		if err != nil {
-			return err
-		}
-		other, err := v.RoomOfBooking(pair.Other)
-		if err != nil {
-			return err
-		}
-		if a.mayShareBed(room, other) && (a.mask == nil || !slices.Contains(a.mask.agreements, pair.Booking)) {
-			rows.MaybeTwins = append(rows.MaybeTwins, pair)
-		}
-	}
-	return err
-}
-
-// formerUsers returns the hosts who carry on without the computer that they had. A lead has to list their rooms again.
-func (a *asking) formerUsers() map[core.ID]bool {
-	if a.cachedFormer == nil {
-		a.cachedFormer = map[core.ID]bool{}
-		for _, r := range a.sys.Removals() {
-			if d := a.sys.Devices[r.Device]; d != nil && !a.sys.Reachable(d.Person) && !a.sys.HasLeft(d.Person, core.RoleHost) {
-				a.cachedFormer[d.Person] = true
-			}
-		}
-	}
-	return a.cachedFormer
-}
-
-// mayShareBed reports whether two listings may be one bed, after a merge or because a lead has listed it again.
-func (a *asking) mayShareBed(r, other *core.Room) bool {
-	sameHome := r.HostPerson() == other.HostPerson() && r.Facts.Outcode == other.Facts.Outcode
-	oneClaimed := r.Facts.Host.IsZero() != other.Facts.Host.IsZero()
-	return r.MayShareBedWith(other) || sameHome && oneClaimed && a.formerUsers()[r.HostPerson()]
 }

@@ -163,19 +163,19 @@ func (a *asking) countUnreadable(ctx context.Context, booking, host core.ID) (ma
 }
 
 // WhyNoAddress implements [today.Source].
-func (s *taskSource) WhyNoAddress(booking core.ID) notice.UnreadableCause {
-	_, b := s.Booking(booking)
+func (l *lookups) WhyNoAddress(booking core.ID) notice.UnreadableCause {
+	_, b := l.Booking(booking)
 	if b == nil {
 		return 0
 	}
-	why, err := s.a.whyNoAddress(s.ctx, b)
-	s.keep(err)
+	why, err := l.a.whyNoAddress(l.ctx, b)
+	l.Keep(err)
 	return why
 }
 
 // WhyUnreadable implements [today.Source].
-func (s *taskSource) WhyUnreadable(entry core.Ref) notice.UnreadableCause {
-	why, err := s.a.whyUnreadable(s.ctx, entry)
-	s.keep(err)
+func (l *lookups) WhyUnreadable(entry core.Ref) notice.UnreadableCause {
+	why, err := l.a.whyUnreadable(l.ctx, entry)
+	l.Keep(err)
 	return why
 }

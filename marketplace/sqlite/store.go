@@ -78,7 +78,7 @@ type Store struct {
 	people      fieldCache
 	births      cache[birthKey, bool] // results of bornPast
 	keptFolds   cache[core.ID, keptFold]
-	rentChanges cache[rentChangesKey, keptRentChanges]
+	rentReviews cache[rentReviewKey, keptRentReview]
 	guestNights cache[string, keptNights] // by organisation
 	imported    atomic.Pointer[keptStays]
 	lateStays   atomic.Pointer[lateStays]

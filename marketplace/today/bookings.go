@@ -149,7 +149,7 @@ func (r *reader) requestText(b booking, row bookings.BookingRow) text {
 	rival := r.rivalNote(b.ID)
 	t := text{
 		title:  fmt.Sprintf("%s would like to stay in %s from %s", row.Guest, room, row.WholeStay()),
-		detail: sentences(which, sentences(r.WhoPays(b.ID)...), by, standIn, rival),
+		detail: sentences(which, r.whoPays(b.ID), by, standIn, rival),
 	}
 	if b.Host != r.me.Person {
 		t.short.Title = fmt.Sprintf("Can %s stay in %s?", row.Guest, room)

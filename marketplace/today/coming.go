@@ -2,15 +2,12 @@ package today
 
 import (
 	"fmt"
-	"slices"
-	"strings"
-
-	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/notice/coming"
-	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/volunteers"
+	"slices"
+	"strings"
 )
 
 const (
@@ -71,24 +68,6 @@ func (r *reader) findComing() {
 			})
 		}
 	}
-}
-
-// termsAfter says what the rent would be after a change, and who would pay it.
-func (r *reader) termsAfter(booking core.ID, c Change) string {
-	change := core.BookingChange{RentFrom: c.RentFrom, Facts: core.ChangeProposed{Dates: c.Dates, Week: c.Week}}
-	return payment.InSentences(r.TermsAfter(booking, &change).InBrief()...)
-}
-
-// guestShare follows another sentence. It is empty if the guest pays nothing.
-func (r *reader) guestShare(j *arrivals.Journey) string {
-	var share core.Pence
-	for _, stay := range j.Stays() {
-		share += r.GuestShare(stay.Booking, j.Arrival)
-	}
-	if share == 0 {
-		return ""
-	}
-	return " Their share of the rent now comes to " + payment.Pounds(share) + "."
 }
 
 // leadOfHelp names the recruitment lead of the reader's own one-off help, with their number, and says if a family is coming.

@@ -25,8 +25,9 @@ const daysToPay = 31
 // findRentChanges finds the months that a trust's finance team has not been sent, or that have changed since.
 func (r *reader) findRentChanges() {
 	for _, org := range r.affairs.Orgs {
-		months := r.RentMonths(org)
-		if estimate := r.RentEstimate(org); estimate.Stays > 0 {
+		review := r.RentReview(org)
+		months := review.Months
+		if estimate := review.Estimate; estimate.Stays > 0 {
 			r.addEstimatedRent(org, estimate)
 		} else {
 			r.findUnsentRent(org, months.Due())
@@ -34,7 +35,7 @@ func (r *reader) findRentChanges() {
 		r.findSentRent(org, months)
 		r.findUnsettledHosts(org, months)
 		r.findMissingPayers(org, months)
-		for _, c := range r.RentChanges(org) {
+		for _, c := range review.Changes {
 			r.addRentTask(taskRentChanged, org, c.Title, c.Detail)
 		}
 	}
@@ -109,7 +110,7 @@ func (r *reader) findMissingPayers(org string, months payment.Months) {
 	stays := "past stays"
 	if ended := months.Where(func(m payment.MonthProgress) bool { return m.Ended && m.NoPayer > 0 }); len(ended) > 0 {
 		stays = "stays in " + ended.Names()
-	} else if !r.LacksPayers(org) && !r.RentEstimate(org).NoPayer {
+	} else if review := r.RentReview(org); !review.NoPayers && !review.Estimate.NoPayer {
 		return
 	}
 	r.addRentTask(taskRentNoPayer, org, "Record who pays for "+stays, "A stay with no payer is not on any list for finance, "+

@@ -10,6 +10,7 @@ import (
 	"settle.example/settle/marketplace/rentcap"
 	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/today"
+	"settle.example/settle/marketplace/notice"
 )
 
 func TestAListingThatNeedsAttention(t *testing.T) {
@@ -94,7 +95,7 @@ func TestAnExpiredCheckIsUrgentWhileAGuestLivesThere(t *testing.T) {
 
 func TestAGuestIsGivenANewNumberUnlessItsOwnerIsStopped(t *testing.T) {
 	start := func(h *home) {
-		h.NewNumbers = []today.NewNumber{{About: someID, Person: h.sam.Person, Phone: "07700 900999"}}
+		h.NewNumbers = []notice.NewNumber{{About: someID, Person: h.sam.Person, Phone: "07700 900999"}}
 	}
 	checkHome(t, start, homeCases{
 		{"a buddy", asIs, "new phone number for Sam … 07700 900999 … [Mark as passed on]"},

@@ -22,7 +22,8 @@ import (
 	"settle.example/settle/marketplace/volunteers/waiting"
 )
 
-// Rows is everything that may give one person a task. The store leaves out finished and distant records.
+// Rows is everything that may give one person a task. The store reads those that SQL can find, and leaves
+// out finished and distant records. [Gather] adds the rest.
 type Rows struct {
 	Reminders []diary.Note // that are due
 
@@ -89,7 +90,7 @@ type Rows struct {
 
 	CallSheet  []notice.Notice
 	Expired    []ExpiredRequest
-	NewNumbers []NewNumber
+	NewNumbers []notice.NewNumber
 	Outings    []waiting.OutingNews // that guests have yet to hear
 
 	Plans    []coming.Plan // the person's own, the soonest first
@@ -364,13 +365,6 @@ type UnheardStop struct {
 	Leads   []core.ID
 }
 
-// NewNumber is a host's or volunteer's phone number that their guest has yet to be given.
-type NewNumber struct {
-	About, Arrival, Person core.ID
-	IsStay                 bool
-	Phone                  string
-	Since                  core.Instant
-}
 
 // OverviewOptions adapts an overview to a page that only shows some of it.
 type OverviewOptions struct {

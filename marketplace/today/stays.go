@@ -25,7 +25,7 @@ func (r *reader) findStayTasks(b booking) {
 			return text{
 				title:  fmt.Sprintf("Did %s leave on %s?", row.AllGuests(), row.Dates.To.Long()),
 				detail: fmt.Sprintf("Record when they left %s, so that their nights are counted correctly.", row.RoomTitle),
-				also:   sentences(r.doubtAbout(b.Booking), r.mayHaveStayedOn(b.ID), r.DepositBack(b.ID)),
+				also:   sentences(r.doubtAbout(b.Booking), r.mayHaveStayedOn(b.ID), r.depositBack(b.ID)),
 			}
 		})
 	}

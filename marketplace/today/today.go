@@ -62,17 +62,9 @@ type Source interface {
 	// OwnHelp returns the described plan of one-off help, if the reader is its volunteer.
 	OwnHelp(pairing core.ID) coming.Plan
 
-	// WhoPays says who pays for a booking, in sentences.
-	WhoPays(booking core.ID) []string
-	TermsAfter(booking core.ID, c *core.BookingChange) payment.Proposal
-	GuestShare(booking, guest core.ID) core.Pence
-	DepositBack(booking core.ID) string
-
-	// RentChanges returns the exported months that have changed, if the person may export the organisation's lists.
-	RentChanges(org string) []payment.Change
-	RentMonths(org string) payment.Months
-	RentEstimate(org string) payment.Estimate
-	LacksPayers(org string) bool
+	// WhoPays and RentReview are as in [payment.Desk].
+	WhoPays(booking core.ID) payment.Stay
+	RentReview(org string) payment.Review
 	PayeeName(payment.Payee) string
 
 	WhyNoAddress(booking core.ID) notice.UnreadableCause

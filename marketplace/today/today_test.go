@@ -341,7 +341,7 @@ func (h *home) OpenCalls() map[core.ID][]bookings.CallStatus { return h.calls }
 
 func (*home) Market() *cohort.Market { return nil }
 
-func (h *home) RentChanges(string) []payment.Change { return h.rent }
+func (h *home) RentReview(string) payment.Review { return payment.Review{Changes: h.rent} }
 
 func (h *home) WhyNoAddress(core.ID) notice.UnreadableCause { return h.unread }
 
@@ -460,21 +460,9 @@ func (stubs) Introduce(*notice.Agreement) {}
 
 func (stubs) OwnHelp(core.ID) coming.Plan { return coming.Plan{} }
 
-func (stubs) WhoPays(core.ID) []string { return nil }
+func (stubs) WhoPays(core.ID) payment.Stay { return payment.Stay{} }
 
-func (stubs) TermsAfter(core.ID, *core.BookingChange) payment.Proposal { return payment.Proposal{} }
-
-func (stubs) GuestShare(_, _ core.ID) core.Pence { return 0 }
-
-func (stubs) DepositBack(core.ID) string { return "" }
-
-func (stubs) RentChanges(string) []payment.Change { return nil }
-
-func (stubs) RentMonths(string) payment.Months { return nil }
-
-func (stubs) RentEstimate(string) payment.Estimate { return payment.Estimate{} }
-
-func (stubs) LacksPayers(string) bool { return false }
+func (stubs) RentReview(string) payment.Review { return payment.Review{} }
 
 func (stubs) WhyNoAddress(core.ID) notice.UnreadableCause { return 0 }
 

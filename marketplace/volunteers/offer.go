@@ -246,3 +246,12 @@ func OfferWords(o *core.Offer, text func(core.Ref) (map[core.Field]string, error
 	}
 	return words, err
 }
+
+// WordsOfOffer is [OfferWords] for an ID.
+func WordsOfOffer(v command.View, id core.ID) (map[core.Field]string, error) {
+	offer, err := v.Offer(id)
+	if err != nil {
+		return nil, err
+	}
+	return OfferWords(offer, v.Text)
+}

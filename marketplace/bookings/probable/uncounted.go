@@ -97,3 +97,15 @@ func postponed(b *core.Booking, earliest core.Date) core.Range {
 	}
 	return core.Range{}
 }
+
+// Denials returns when a lead last said that a guest did not move in.
+func Denials(v command.View) (map[core.NotMovedIn]core.Date, error) {
+	statements, err := v.Statements(core.NotMovedIn{}.Kind())
+	denials := map[core.NotMovedIn]core.Date{}
+	for _, s := range statements {
+		if denial, ok := s.Fact.(*core.NotMovedIn); ok {
+			denials[*denial] = s.Clock.Instant().Date()
+		}
+	}
+	return denials, err
+}

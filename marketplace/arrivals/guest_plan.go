@@ -191,7 +191,8 @@ func (p *GuestPlan) nightsIn(b *JourneyBed, beds []JourneyBed) core.Range {
 // nightsOutside ends an arrangement when the guest moved from it into a room.
 func (p *GuestPlan) nightsOutside(x core.Arrangement) core.Range {
 	for _, b := range p.beds {
-		staying := b.State == core.StateArrived && (b.Stopped || b.Out == command.CauseNone && x.Days.To <= b.Dates.To)
+		outlastsIt := b.Out == command.CauseNone && x.Days.To <= b.Dates.To
+		staying := b.State == core.StateArrived && (b.Stopped || outlastsIt)
 		if staying && x.LeftFor(b.ArrivedOn, cmp.Or(b.StoppedOn, core.MaxDate)) && !p.leftRoomFor(b.Booking, x) {
 			x.Days.To = b.ArrivedOn
 		}
@@ -234,7 +235,8 @@ func (p *GuestPlan) heldBeds() []JourneyBed {
 func (p *GuestPlan) OpenBeds() (all []JourneyBed) {
 	for _, b := range p.beds {
 		now := core.Span{From: p.now}
-		if (b.Asked(now) || b.Promised(now)) && b.Out == command.CauseNone && !b.Stopped {
+		isOpen := b.Asked(now) || b.Promised(now)
+		if isOpen && b.Out == command.CauseNone && !b.Stopped {
 			all = append(all, b)
 		}
 	}
@@ -307,8 +309,9 @@ func (p *GuestPlan) EarlierBed(firstNight core.Date) (elsewhere bool, lapses cor
 	}
 	for _, r := range p.agreedRuns() {
 		stayed := r.Bed != nil && !r.Bed.ArrivedOn.IsZero()
+		endsBeforeLanding := !stayed && r.Nights.To <= p.arrival.Facts.Wanted().From
 		switch {
-		case !r.HasBed() || r.Nights.From >= firstNight || !stayed && r.Nights.To <= p.arrival.Facts.Wanted().From:
+		case !r.HasBed(), r.Nights.From >= firstNight, endsBeforeLanding:
 		case r.Bed == nil || r.Bed.State != core.StateAccepted:
 			return true, 0
 		default:
@@ -323,7 +326,9 @@ func (p *GuestPlan) help() (all []JourneyPairing) {
 	landing := guests.Plan{Arrival: p.arrival}
 	for _, h := range p.pairings {
 		outdated := h.Kind == core.OfferPickup && landing.Elsewhere(&h.PlannedPickup)
-		if h.State == core.PairingDone || h.State == core.PairingEnded || h.Expects(core.Span{From: p.now}) && !outdated {
+		wasGiven := h.State == core.PairingDone || h.State == core.PairingEnded
+		isToCome := h.Expects(core.Span{From: p.now}) && !outdated
+		if wasGiven || isToCome {
 			all = append(all, h)
 		}
 	}
@@ -364,7 +369,9 @@ func (p *GuestPlan) Gaps() []command.Gap {
 	lost, moving := slices.Clone(all), p.IsBeingMoved()
 	for _, g := range p.plainGaps() {
 		repeats := slices.ContainsFunc(lost, func(l command.Gap) bool { return l.Kind == core.GapBed && l.Nights == g.Ahead(p.now.Date()) })
-		if g.Kind == core.GapDouble && moving || g.Kind == core.GapBed && repeats {
+		isPartOfMove := g.Kind == core.GapDouble && moving
+		isListedAlready := g.Kind == core.GapBed && repeats
+		if isPartOfMove || isListedAlready {
 			continue
 		}
 		if driver := p.laterDriver(g); driver != nil {
@@ -429,7 +436,9 @@ func (p *GuestPlan) withTaxi(gaps []command.Gap) []command.Gap {
 	hasDriver := slices.ContainsFunc(p.help(), func(h JourneyPairing) bool { return h.Kind == core.OfferPickup && !h.Stopped })
 	lands, expected := p.arrival.Facts.At, p.arrival.TaxiDay()
 	goesInVain := expected != lands.Date() && expected >= p.now.Date() // whoever else is asked, and even once the guest has landed
-	if p.arrival.Closed || hasDriver && !goesInVain || !p.arrival.OutdatesTaxi() && !p.meeterLeft {
+	driverTakesOver := hasDriver && !goesInVain
+	stillStands := !p.arrival.OutdatesTaxi() && !p.meeterLeft
+	if p.arrival.Closed || driverTakesOver || stillStands {
 		return gaps
 	}
 	cause := command.CauseMoved

@@ -45,10 +45,14 @@ func PartyOf(rows ...*guests.ArrivalRow) (p Party) {
 }
 
 func (p *Party) add(arrival core.ID, needs core.Needs, womensRoom string) {
-	p.Arrivals, p.People, p.Needs = append(p.Arrivals, arrival), p.People+1, p.Needs|needs
+	p.Arrivals = append(p.Arrivals, arrival)
+	p.People++
+	p.Needs |= needs
+
 	p.hasMen = p.hasMen || womensRoom == guests.WomensRoomNo
 	loneWoman := womensRoom == guests.WomensRoomYes && needs.Heads(1) == 1 // the answer says nothing about her family
-	p.mayHaveMen = p.mayHaveMen || p.hasMen || needs&core.NeedWomenOnly == 0 && !loneWoman
+	isAllWomen := loneWoman || needs&core.NeedWomenOnly != 0
+	p.mayHaveMen = p.mayHaveMen || p.hasMen || !isAllWomen
 }
 
 func (p *Party) includesAny(arrivals []core.ID) bool {
@@ -234,9 +238,10 @@ func (p *Placement) checkHistory(asked rooms.Findings) (found rooms.Findings) {
 
 // rulesOut reports whether the host refused some of the nights, or the guests gave up the room because of the room itself.
 func rulesOut(b *core.Booking, nights core.Range) bool {
-	refused := b.State == core.StateDeclined || b.By == core.SideHost && b.State != core.StateExpired || b.State == core.StateEndedEarly
+	hostEndedIt := b.By == core.SideHost && b.State != core.StateExpired
+	refused := hostEndedIt || b.State.In(core.StateDeclined, core.StateEndedEarly) || b.Reason.IsHosts()
 	rejected := b.Reason == core.ReasonNotSuitable || b.Reason == core.ReasonSafety || b.Reason == core.ReasonTooFar || b.Reason == core.ReasonPrice
-	return rejected || b.Dates.Overlaps(nights) && (refused || b.Reason.IsHosts())
+	return rejected || refused && b.Dates.Overlaps(nights)
 }
 
 // checkQuestions never rules a room out, because a listing cannot tell "no" from "not answered".
@@ -332,7 +337,9 @@ func (p *Placement) newCompany(v command.View, b *core.Booking) ([]command.Objec
 	}
 	text, err := v.Text(b.Fit.Household)
 	then := rooms.HouseholdIn(text[core.FieldHousehold], b.Fit.Features)
-	if (now.Pets == "" || now.Pets == then.Pets) && (now.Residents == "" || now.Residents == then.Residents) {
+	hasNewPets := now.Pets != "" && now.Pets != then.Pets
+	hasNewPeople := now.Residents != "" && now.Residents != then.Residents
+	if !hasNewPets && !hasNewPeople {
 		return nil, err
 	}
 	words := "The listing has changed. " + now.Company() + " Check that the guest is happy with this."

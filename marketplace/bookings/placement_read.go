@@ -67,7 +67,8 @@ func (p *Placement) Read(v command.View, asked rooms.Findings) (err error) {
 	if asked.Has(rooms.ClearanceFindings) {
 		p.Clearance, err = command.RoomClearance(v, p.Room)
 	}
-	if err == nil && (asked.Has(rooms.QuestionFindings|rooms.FindingsToRead) || asked.Has(rooms.HasPets) && p.Party.Needs&core.NeedNoPets != 0) {
+	petsMatter := asked.Has(rooms.HasPets) && p.Party.Needs&core.NeedNoPets != 0
+	if err == nil && (petsMatter || asked.Has(rooms.QuestionFindings|rooms.FindingsToRead)) {
 		p.Household, err = rooms.ReadHousehold(v, p.Room)
 	}
 	if err == nil && asked.Has(rooms.JourneyFindings) {

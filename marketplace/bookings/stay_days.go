@@ -101,7 +101,8 @@ func (b BookingRow) DueOn() core.Date { return max(b.Dates.From, b.MovesIn) }
 func VariedAt(b *core.Booking) core.Instant {
 	isAsBooked := cmp.Or(b.ArrivedOn, b.Dates.From) == b.Dates.From && cmp.Or(b.LeftOn, b.Dates.To) == b.Dates.To
 	wasRecordedAgain := b.Noted != nil || b.ArrivalWasUndone() || b.ArrivalWasReplaced() || b.EndWasUndone()
-	if isAsBooked && len(b.Changes) == 0 && b.GuestsChanged.At.IsZero() && !wasRecordedAgain || b.ConfirmedAt.IsZero() {
+	isAsFirstAgreed := isAsBooked && len(b.Changes) == 0 && b.GuestsChanged.At.IsZero() && !wasRecordedAgain
+	if isAsFirstAgreed || b.ConfirmedAt.IsZero() {
 		return 0
 	}
 	return b.Trail[len(b.Trail)-1].At

@@ -59,10 +59,11 @@ func (p *Plan) spareDrivers(meets *core.PlannedPickup) (all []command.Gap) {
 // Elsewhere reports whether a pickup was requested for another time or airport than the current landing.
 func (p *Plan) Elsewhere(h *core.PlannedPickup) bool {
 	after, since := h.At-p.Arrival.Facts.At, p.Arrival.LandsSince
+	eitherLacksTime := core.MayLackTime(h.At) || core.MayLackTime(p.Arrival.Facts.At)
 	switch {
 	case h.Asked < p.Arrival.AirportSince:
 		return true
-	case after != 0 && h.Asked <= since && (core.MayLackTime(h.At) || core.MayLackTime(p.Arrival.Facts.At)):
+	case after != 0 && h.Asked <= since && eitherLacksTime:
 		return true // the time has become known, or is no longer known
 	case core.MayLackTime(p.Arrival.Facts.At):
 		return h.At.Date() != p.Arrival.Facts.At.Date()

@@ -3,18 +3,11 @@ package notice
 import (
 	"cmp"
 	"context"
-	"slices"
-
-	"settle.example/settle/internal/written"
 	"settle.example/settle/marketplace/bookings"
-	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/computer"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/members"
-	"settle.example/settle/marketplace/nights"
 	"settle.example/settle/marketplace/payment"
-	"settle.example/settle/marketplace/privacy/giveaway"
-	"settle.example/settle/marketplace/rooms"
 )
 
 // Source is the store.
@@ -59,11 +52,11 @@ type Agreement struct {
 	Changes []Change
 	Closed  []ClosedChange // oldest first
 
-	Cause     EndingCause  // of an ending that nobody chose
-	GuestCame bool         // an arrival is recorded, whatever the stage
-	LeftEarly bool         // a guest has gone, perhaps for their safety, and no lead has told the host
-	Departure bookings.EarlyDeparture    // zero unless it is news to the host
-	Upgraded  core.Instant // when this computer stopped using a version that gave less news
+	Cause     EndingCause             // of an ending that nobody chose
+	GuestCame bool                    // an arrival is recorded, whatever the stage
+	LeftEarly bool                    // a guest has gone, perhaps for their safety, and no lead has told the host
+	Departure bookings.EarlyDeparture // zero unless it is news to the host
+	Upgraded  core.Instant            // when this computer stopped using a version that gave less news
 
 	HeardCancelled core.Instant // when they were told of a cancellation that had already been undone
 	CorrectedAt    core.Instant // when a lead corrected the nights slept, if that was recently
@@ -208,87 +201,6 @@ type Details struct {
 // MayRecordAnswer reports whether the user can accept or decline for the host or volunteer.
 func (d Details) MayRecordAnswer() bool { return d.MayAnswer && !d.InPerson }
 
-// Describe fills in the details that this computer can read, except those of the guest.
-func (a *Agreement) Describe(v command.View) (err error) {
-	sys, me, today := v.System(), v.Actor(), core.DateOf(v.Now())
-	names := nameReader{View: v}
-	a.practice = sys.Rehearsal
-	a.Name, a.LeadName = names.ofPerson(a.Person), names.ofPerson(a.Lead)
-	a.OrgName, a.LeadOrgName = names.ofOrg(a.Org), names.ofOrg(a.GuestOrg)
-	a.MayAnswer = me.Speaks(a.Org) || me.Roles.Has(core.RoleLead) && sys.OrgOn(me.Org, today) == sys.OrgOn(a.Org, today)
-	if !a.MayAnswer && me.Roles.Has(core.RoleLead) {
-		a.leadsToAsk = rooms.LeadsToAsk(v, a.Org)
-	}
-	if a.InPerson, err = members.AnswersInPerson(v, a.Person); err != nil {
-		return err
-	}
-	if (a.isConfirmed() || a.Stage == Cancelled) && a.GuestOrg != "" {
-		if a.howToReach, err = (leadAt{a.Lead, a.GuestOrg}).howToReach(v, a.LeadPhone); err != nil {
-			return err
-		}
-	}
-	domains, err := members.MailDomainsOf(v, a.GuestOrg)
-	if err != nil {
-		return err
-	}
-	if len(domains.Domains) > 0 {
-		a.domains = &domains
-	}
-	contact, err := members.ContactOf(v, a.Person)
-	if err == nil && a.MayAnswer && contact.Phone == "" {
-		a.PhoneUnreadable, err = anyUnreadable(v, contact.PhoneIn)
-	}
-	if a.Phone, a.Email = written.WithoutMistyped(contact.Phone), contact.Email; err != nil || names.err != nil || a.Room.IsZero() {
-		return cmp.Or(err, names.err)
-	}
-	room, err := v.Room(a.Room)
-	if err != nil {
-		return err
-	}
-	a.Tenancy, a.continues = rooms.TenancyWarning(room, today), room.Continues(a.ID)
-	if b, ok := room.BookingByID(a.ID); ok {
-		if b = b.AsAgreed(); !a.FirstNight.On.IsZero() {
-			b = bookings.WithLandings(v, b)
-		}
-		a.booking, a.arrived = b, b.ArrivedOn
-		a.jobs, a.aJob = jobsOf(b)
-		a.needsCheck = room.NeedsRightToRent(b)
-		a.counted, a.total = nights.Counted(b, core.InstantOf(v.Now()))
-		if check := bookings.RightToRentOf(room, b, core.InstantOf(v.Now())); check.Needed && !check.Seen {
-			a.checkFrom = check.From
-			a.checkIsOpen = a.checkFrom <= today
-		}
-	}
-	a.takesLodgers = room.TakesLodgers()
-	a.lacksSafetyDates = room.Facts.Lacks().SafetyDates
-	a.needsElectrical = room.Facts.NeedsElectricalReport(room.Declared().Premises)
-	if len(room.Sealed) > 0 {
-		a.roomDetailsIn = room.Sealed[0]
-	}
-	a.addsGuest = room.AddsGuest(a.ID)
-	a.reinstates = slices.ContainsFunc(room.Bookings, func(b *core.Booking) bool { return b.Corrected.ReinstatedAs == a.ID })
-	words, err := room.Words(v.Text)
-	if err != nil {
-		return err
-	}
-	sealed, err := room.Opened(v.Opened)
-	a.RoomTitle = cmp.Or(giveaway.ReadableTitle(words[core.FieldTitle], room.Facts), "Room in "+room.Facts.Outcode)
-	a.Reference = sealed[core.FieldReference]
-	// An ID from an export is no help to a reader, and a private title would put the address on a call sheet.
-	if _, err := core.ParseID(a.Reference); err == nil || giveaway.InReference(sealed) {
-		a.Reference = ""
-	}
-	if err == nil && (a.Phone == "" && sealed[core.FieldPhone] != "" || a.Email == "" && sealed[core.FieldEmail] != "") {
-		var listed rooms.RoomContact
-		listed, err = rooms.HostContact(v, room, sealed)
-		a.Phone, a.Email = cmp.Or(a.Phone, written.WithoutMistyped(listed.Phone)), cmp.Or(a.Email, listed.Email)
-	}
-	if err == nil && a.MayAnswer && !a.PhoneUnreadable && len(sealed) == 0 && room.Facts.Host.IsZero() {
-		a.PhoneUnreadable, err = anyUnreadable(v, room.Sealed...)
-	}
-	return err
-}
-
 // Who names the host or volunteer inside a sentence.
 func (a *Agreement) Who() string {
 	switch {
@@ -321,7 +233,8 @@ func (d Details) WhoRecords() string {
 
 // OthersPhone reports whether only the leads at the person's own trust can read their number.
 func (a *Agreement) OthersPhone() bool {
-	return a.Phone == "" && !a.OfTrust && (!a.MayAnswer || !a.Contact.PhoneIn.IsZero())
+	mayBeSealedForOthers := !a.MayAnswer || !a.Contact.PhoneIn.IsZero()
+	return a.Phone == "" && !a.OfTrust && mayBeSealedForOthers
 }
 
 // ContactedLabel names the button that records a call. It ends the task for every lead, so passing on a message is not enough.
@@ -330,30 +243,4 @@ func (a *Agreement) ContactedLabel() string {
 		return "I have spoken to them myself"
 	}
 	return "Mark as contacted"
-}
-
-// nameReader keeps its first error.
-type nameReader struct {
-	View command.View
-	err  error
-}
-
-func (r *nameReader) nameIn(ref core.Ref) string {
-	text, err := r.View.Text(ref)
-	r.err = cmp.Or(r.err, err)
-	return text[core.FieldName]
-}
-
-func (r *nameReader) ofPerson(id core.ID) string {
-	if p := r.View.System().Persons[id]; p != nil {
-		return r.nameIn(p.Name)
-	}
-	return ""
-}
-
-func (r *nameReader) ofOrg(code string) string {
-	if o := r.View.System().Orgs[code]; o != nil {
-		return cmp.Or(r.nameIn(o.Name), code)
-	}
-	return code
 }

@@ -37,7 +37,8 @@ func (n *Notice) script(now core.Instant, addStay func(*Script)) Script {
 	}
 	s := Script{Opening: verb + ": “" + cmp.Or(n.point(), sentence(n.wording().subject)) + "”"}
 	hasNews := !n.Moved.IsZero() || n.hasLeadNews() || n.flightChanged() || n.Others > 0
-	s.Whole = !hasNews && (n.Stage == Asked || n.Key.Kind == kindConfirmed || n.Key.Kind == kindIntroduction)
+	givesWholePlan := n.Stage == Asked || n.Key.Kind == kindConfirmed || n.Key.Kind == kindIntroduction
+	s.Whole = givesWholePlan && !hasNews
 	n.addGuests(&s)
 	switch {
 	case n.Stage == Cancelled || n.Stage == Withdrawn || n.withholdsTerms():
@@ -133,7 +134,7 @@ func (n *Notice) addStay(s *Script) {
 	}
 	rows := n.rows()
 	comesFromLanding := n.Lands.Date() >= n.Dates.From-1 // an earlier one would read as a second arrival date
-	if (n.Stage == Asked || n.Stage == Confirmed) && (comesFromLanding || !n.Moved.IsZero()) {
+	if n.isExpected() && (comesFromLanding || !n.Moved.IsZero()) {
 		rows.Arrives.Note = n.besideArrival(n.Dates.From)
 	}
 	if n.Stage == Asked { // when finance gets it can wait until they have accepted

@@ -29,7 +29,8 @@ func CallSheet(all []Notice) (sheet []Notice) {
 	}
 	rows := map[core.ID]int{}
 	for _, n := range all {
-		if !n.Current || n.Stopped || n.Key.Reminder || n.Call == "" && !n.NeedsAnswer() {
+		needsLead := n.Call != "" || n.NeedsAnswer()
+		if !needsLead || !n.Current || n.Stopped || n.Key.Reminder {
 			continue
 		}
 		if i, listed := rows[n.ID]; listed { // the later notice says more, and one call covers both
@@ -117,7 +118,8 @@ func (a *Agreement) Told(now core.Instant) (c bookings.RecordNotices) {
 		if a.Introduction.Unreadable && (n.Key.Kind == kindIntroduction || n.Call == "") {
 			continue
 		}
-		if !n.Key.Reminder && !a.OfTrust && (n.State != Telephoned || n.Call != "") {
+		isDone := n.State == Telephoned && n.Call == ""
+		if !isDone && !n.Key.Reminder && !a.OfTrust {
 			record(n.Key)
 		}
 		introduces := n.Key.Kind == kindIntroduction

@@ -22,7 +22,9 @@ func (a *Agreement) countTries(current []Notice) {
 		}
 		for i := range current {
 			n := &current[i]
-			n.Tries.Count, n.Tries.Last, n.lastTry = n.Tries.Count+1, try.At, try
+			n.Tries.Count++
+			n.Tries.Last = try.At
+			n.lastTry = try
 		}
 	}
 }

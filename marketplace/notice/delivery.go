@@ -59,8 +59,8 @@ func (n *Notice) chaseFrom() core.Instant {
 
 // leftUntil returns until when someone can answer on their own computer without being phoned. It may be zero.
 func (n *Notice) leftUntil() core.Instant {
-	progress := n.Delivery[n.arose]
-	if !n.NeedsAnswer() || !n.UsesSettle || n.Contact.LeadsAnswer || progress != computer.DeliveryHeld && progress != computer.DeliveryInFolder {
+	answersInSettle := n.NeedsAnswer() && n.UsesSettle && !n.Contact.LeadsAnswer
+	if !answersInSettle || !canBeRead(n.Delivery[n.arose]) {
 		return 0
 	}
 	until := min(computer.WorkingDayAfter(n.arose), n.chaseFrom())
@@ -71,4 +71,9 @@ func (n *Notice) leftUntil() core.Instant {
 		until = min(until, core.InstantOf(first.Time())-soon)
 	}
 	return until
+}
+
+// canBeRead reports whether a change is on their computer, or in the shared folder that it reads.
+func canBeRead(progress computer.Delivery) bool {
+	return progress == computer.DeliveryHeld || progress == computer.DeliveryInFolder
 }

@@ -81,7 +81,8 @@ func Emails(v command.View, people []Recipient, began core.Instant) (all []Email
 			if n.Key.Kind == kindIntroduction {
 				return n.State != Waiting || len(n.Introduction.Guests) == 0
 			}
-			return !n.Current || n.State != Waiting || !n.NeedsAnswer() && n.arose < began-patience
+			isEarlierNews := !n.NeedsAnswer() && n.arose < began-patience
+			return !n.Current || n.State != Waiting || isEarlierNews
 		})
 		if r.state() != Waiting || r.Node.Device != v.Actor().Device || len(r.Notices)+len(r.Chores)+len(r.Prompts) == 0 {
 			continue

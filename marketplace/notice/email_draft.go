@@ -42,7 +42,10 @@ func Drafts(all []Notice, now core.Instant) (drafts []Draft) {
 }
 
 func (n Notice) awaitsEmail() bool {
-	return n.Call != "" && n.Key.Kind != kindNumber && n.State != Refused && (!n.isTold() || n.missesNote())
+	if n.Call == "" || n.Key.Kind == kindNumber || n.State == Refused {
+		return false
+	}
+	return !n.isTold() || n.missesNote()
 }
 
 // Draft words the notice, with any other news of its agreement that the person has not had.

@@ -52,7 +52,9 @@ func (s *section) compose(replyTo string, now core.Instant) EmailBody {
 	var who, first, advice block
 	var steps EmailPart
 	for _, part := range s.notices() {
-		who, first, advice = addNew(who, part.whoAndWhen(now)), addNew(first, part.beforeAnswering()), addNew(advice, part.advice())
+		who = addNew(who, part.whoAndWhen(now))
+		first = addNew(first, part.beforeAnswering())
+		advice = addNew(advice, part.advice())
 		if heading, all := part.steps(); len(all) > 0 {
 			steps = EmailPart{Text: heading, Steps: all}
 		}

@@ -53,7 +53,10 @@ type Heard struct {
 // Priced returns the terms with a stay's nights and money, as they are recorded.
 func (t Terms) Priced(s payment.Stay) Terms {
 	recorded := s.AsRecorded()
-	t.Nights, t.Total, t.Shares, t.Expected = recorded.Nights(), recorded.Rent(), sharesOf(recorded), Shares{}
+	t.Nights = recorded.Nights()
+	t.Total = recorded.Rent()
+	t.Shares = sharesOf(recorded)
+	t.Expected = Shares{}
 	if expected := sharesOf(s); expected != t.Shares && s.Nights() == t.Nights {
 		t.Expected = expected
 	}

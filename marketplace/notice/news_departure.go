@@ -11,7 +11,6 @@ const CheckSafeToTell = "The host will learn that a guest left early. Check that
 // It outlasts the sending of that month's rent.
 const DepartureDays = 42
 
-
 // kindLeft is the news of a [bookings.EarlyDeparture]. Until a lead records giving it, no news of its booking reaches the host
 // in any other way.
 const kindLeft = "left_early"
@@ -80,5 +79,10 @@ func (n *Notice) mayLowerRent() bool {
 		mayBePaid := n.Heard.Shares.Guest > 0 || n.arose.Date().Time().Month() != n.Heard.Nights.From.Time().Month()
 		return n.GuestCame && mayBePaid && n.Terms().Total < n.Heard.Total
 	}
-	return n.Key.Kind == kindCorrected || n.Departure.EndsStay() && (n.LeftEarly || n.Key.Kind == kindLeft)
+	return n.Key.Kind == kindCorrected || n.saysStayHasEnded()
+}
+
+// saysStayHasEnded reports whether the host is hearing that her last guest has gone.
+func (n *Notice) saysStayHasEnded() bool {
+	return n.Departure.EndsStay() && (n.LeftEarly || n.Key.Kind == kindLeft)
 }

@@ -29,7 +29,9 @@ func (a *Agreement) movedLanding(after core.Instant) Landing {
 			if was.Guest != is.Guest || isNoLoss || is.At.IsZero() || core.LandedBy(max(was.At, is.At)) <= after {
 				continue
 			}
-			if was.At != is.At || was.Airport != is.Airport && (was.Airport != "" || a.Room.IsZero()) {
+			airportMatters := was.Airport != "" || a.Room.IsZero()
+			hasNewAirport := was.Airport != is.Airport && airportMatters
+			if was.At != is.At || hasNewAirport {
 				return is
 			}
 		}
@@ -50,7 +52,9 @@ func (a *Agreement) LacksLanding() bool {
 // firstNightDiffers reports whether a lead has kept the dates, or undone that, since the host heard of a late landing.
 func (a *Agreement) firstNightDiffers() bool {
 	was, is := a.Heard.FirstNight, a.FirstNight
-	return was.Undecided && is.Kept || was.Kept && is.Undecided
+	nowKept := was.Undecided && is.Kept
+	noLongerKept := was.Kept && is.Undecided
+	return nowKept || noLongerKept
 }
 
 // RentDiffers reports whether a host's nights, total or payers are not as they heard.
@@ -105,7 +109,8 @@ func (a *Agreement) changesNothing(kind core.TaskKind, cause int64) bool {
 	switch kind {
 	case kindMoved:
 		heardEach := !slices.ContainsFunc(a.Heard.Guests, func(l Landing) bool { return l.At.IsZero() })
-		return (isSure || a.Moved > a.Heard.At) && heardEach && !a.guestsDiffer() && a.movedLanding(0).At.IsZero()
+		knowsWhatTheyHeard := isSure || a.Moved > a.Heard.At
+		return knowsWhatTheyHeard && heardEach && !a.guestsDiffer() && a.movedLanding(0).At.IsZero()
 	case kindGuests, kindPayer, kindCorrected:
 		if kind == kindPayer && a.knowsFirstPayer() {
 			return true

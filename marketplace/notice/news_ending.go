@@ -20,24 +20,44 @@ const (
 // ending returns the notice that a plan or request is off, if they need one.
 func (a *Agreement) ending(now core.Instant) (n Notice, needed bool) {
 	n = Notice{arose: a.Since, Key: core.NoticeKey{Kind: kindWithdrawn}}
-	awaited := a.Delivery[a.Since].IsAwaited()
-	missedOnHome := a.Own && a.Cause == CauseExpired && !a.Room.IsZero() // they may still want to host
-	knew := a.wasTold() || missedOnHome || a.Delivery[a.AskedAt] == computer.DeliveryHeld && awaited
 	if a.Stage == Cancelled {
-		n.Key.Kind, n.Key.Cause, knew = kindCancelled, a.lastRestored(), !a.ImportUndone || a.wasTold()
+		n.Key = core.NoticeKey{Kind: kindCancelled, Cause: a.lastRestored()}
 	}
 	isPast := a.isPast(now)
 	if !isPast {
 		n.Due = a.starts()
 	}
-	roomIsKept := a.Dates.To > now.Date() && !a.GuestCame
-	isRecent := awaited || a.Since > now-NewsDays*day
-	// Earlier versions said nothing of these, and an upgrade sends no emails.
-	lateRequest := a.Stage == Withdrawn && a.Room.IsZero() && a.Deadline < a.Upgraded
-	n.beforeUpgrade = a.Since < a.Upgraded && (a.Cause != 0 || isPast || lateRequest || !isRecent && !a.wasTold())
+
+	isRecent := a.Delivery[a.Since].IsAwaited() || a.Since > now-NewsDays*day
+	n.beforeUpgrade = a.Since < a.Upgraded && a.wasSilentBeforeUpgrade(isPast, isRecent)
+	isFresh := isRecent && !n.beforeUpgrade
 	mayBeUnread := a.Own && a.Stage == Cancelled && !a.ByThem && !n.Due.IsZero() // so Home keeps it until the day
-	isNews := isRecent && !n.beforeUpgrade || mayBeUnread || a.stillExpects(n.Key.Cause)
-	return n, knew && isNews && !a.OfTrust && (!isPast || roomIsKept)
+	isNews := isFresh || mayBeUnread || a.stillExpects(n.Key.Cause)
+
+	roomIsKept := a.Dates.To > now.Date() && !a.GuestCame
+	stillMatters := !isPast || roomIsKept
+	return n, a.knewOfPlan() && isNews && stillMatters && !a.OfTrust
+}
+
+// knewOfPlan reports whether they had heard of the plan or request that is now off.
+func (a *Agreement) knewOfPlan() bool {
+	if a.wasTold() {
+		return true
+	}
+	if a.Stage == Cancelled {
+		return !a.ImportUndone
+	}
+	missedOnHome := a.Own && a.Cause == CauseExpired && !a.Room.IsZero() // they may still want to host
+	stillShowsOnTheirComputer := a.Delivery[a.AskedAt] == computer.DeliveryHeld && a.Delivery[a.Since].IsAwaited()
+	return missedOnHome || stillShowsOnTheirComputer
+}
+
+// wasSilentBeforeUpgrade reports whether earlier versions said nothing of such an ending. An upgrade sends no emails about it.
+func (a *Agreement) wasSilentBeforeUpgrade(isPast, isRecent bool) bool {
+	nobodyChoseIt := a.Cause != 0
+	isLateRequest := a.Stage == Withdrawn && a.Room.IsZero() && a.Deadline < a.Upgraded
+	isOldAndUntold := !isRecent && !a.wasTold()
+	return nobodyChoseIt || isPast || isLateRequest || isOldAndUntold
 }
 
 // stillExpects reports whether someone without Settle agreed to a plan, and has not heard that it is off.
@@ -66,7 +86,7 @@ func (a *Agreement) heardCancelled() core.Instant {
 func (a *Agreement) thinksCancelled() bool {
 	heard := a.heardCancelled()
 	confirmedSince := func(g Given) bool { return g.Key.Kind == kindConfirmed && g.Key.Cause == 0 && g.At > heard }
-	return (a.Stage == Confirmed || a.Staying) && !heard.IsZero() && !slices.ContainsFunc(a.Given, confirmedSince)
+	return a.goesAhead() && !heard.IsZero() && !slices.ContainsFunc(a.Given, confirmedSince)
 }
 
 // lastRestored tells a second cancellation from one that they were told had been undone.
@@ -87,7 +107,8 @@ func (a *Agreement) closedChange(now core.Instant) (n Notice, needed bool) {
 		refusal := bookings.HostRefusalKey(a.ID, c.ID)
 		refused = refused || c.ByThem || a.wasGiven(refusal.Kind, refusal.Cause)
 		knew := c.Agreed || c.Cause == CauseNightsTaken || a.wasGiven(command.TaskAnswerChange, fingerprint(c.ID))
-		if c.ByThem || c.Kind == NewsChangeOff && (refused || !knew) {
+		isNoNews := c.Kind == NewsChangeOff && (refused || !knew)
+		if c.ByThem || isNoNews {
 			continue
 		}
 		n = Notice{arose: c.At, closed: c, Key: core.NoticeKey{Kind: kindChangeOff, Cause: fingerprint(c.ID)}}
@@ -102,8 +123,7 @@ func (a *Agreement) closedChange(now core.Instant) (n Notice, needed bool) {
 
 // receipt confirms a change that the host has accepted. It is only ever emailed by the relay.
 func (a *Agreement) receipt(now core.Instant) (n Notice, needed bool) {
-	isLive := a.Stage == Confirmed || a.Staying
-	if len(a.Closed) == 0 || len(a.Changes) > 0 || !isLive || a.LeftEarly || a.state() != Waiting {
+	if len(a.Closed) == 0 || len(a.Changes) > 0 || !a.goesAhead() || a.LeftEarly || a.state() != Waiting {
 		return n, false
 	}
 	c := a.Closed[len(a.Closed)-1]
@@ -146,7 +166,7 @@ func (n *Notice) endingWords() wording {
 		return wording{"A change is not going ahead", n.whyUnchanged() + bookingStands}
 	case n.Key.Kind == kindConfirmed && n.thinksCancelled() && !n.Room.IsZero():
 		return wording{"Your booking is going ahead", "Your booking is confirmed. We told you by mistake that this booking was off. We are sorry."}
-	case (cancels || n.Key.Kind == kindWithdrawn) && n.HasAnother && !n.Replaced && !n.Clashed:
+	case n.isCalledOff() && n.HasAnother && !n.Replaced && !n.Clashed:
 		return wording{"One request is not going ahead", "This request will not go ahead. Your other booking for the same guest is not affected."}
 	case n.Key.Kind == kindWithdrawn && n.Cause == CauseExpired:
 		return wording{"Our request has closed", "We did not record an answer in time, so this request has closed. " +
@@ -188,8 +208,9 @@ func (n *Notice) losesRent() bool {
 // depositBack is for news that the guest has gone or is not coming, unless they have another booking with this host.
 func (n *Notice) depositBack() []string {
 	isOff := n.Key.Kind == kindCancelled && !n.Replaced && !n.HasAnother && !n.ImportUndone
-	hasEnded := n.Departure.EndsStay() && (n.LeftEarly || n.Key.Kind == kindLeft)
-	if n.Stay == nil || n.Stay.Deposit == 0 || !isOff && !hasEnded {
+	hasDeposit := n.Stay != nil && n.Stay.Deposit != 0
+	isOver := isOff || n.saysStayHasEnded()
+	if !hasDeposit || !isOver {
 		return nil
 	}
 	return []string{n.Stay.DepositBack(payment.ToHost)}

@@ -86,12 +86,14 @@ func (n *Notice) reasonToIntroduce(now core.Instant) string {
 	if changed {
 		why = "The guest’s details have changed. "
 	}
+	isTimeToPhone := !n.wasPhonedDetails() || n.Due < now+soon
+
 	switch {
 	case n.State == Mailed && changed && !n.Due.IsZero() && n.At >= n.Due-nearLanding:
 		return shortNotice
 	case n.State == Mailed && n.Room.IsZero() && !n.Help.OneOff():
 		return "The email does not say how to contact the guest."
-	case n.OnlyLacksNumber() && n.At >= n.Upgraded && (!n.wasPhonedDetails() || n.Due < now+soon):
+	case n.OnlyLacksNumber() && n.At >= n.Upgraded && isTimeToPhone:
 		return "The email does not have the guest’s phone number, which they will need at the airport."
 	case n.isTold() || n.State == Waiting && now < n.arose+patience:
 		return ""
@@ -137,7 +139,8 @@ func (n *Notice) IsChange() bool { return mustArrive(n.Key) && n.Key.Kind != kin
 // IsUntold reports whether the host or volunteer has yet to hear who is coming, or that the landing has changed.
 func (a *Agreement) IsUntold(now core.Instant) bool {
 	return slices.ContainsFunc(a.currentNotices(now), func(n Notice) bool {
-		return a.needsIntroduction(now) && isNeededToTravel(n.Key) && !n.isTold() || n.holdsUpTravel(now)
+		lacksDetails := a.needsIntroduction(now) && isNeededToTravel(n.Key) && !n.isTold()
+		return lacksDetails || n.holdsUpTravel(now)
 	})
 }
 
@@ -232,10 +235,10 @@ func (n *Notice) tellThem() string {
 			lines = append(lines, "Going to: "+cmp.Or(n.Going, "not booked in Settle"), n.whereTheAddressIs())
 		}
 	}
-	if !n.Room.IsZero() && (n.Stage == Asked || n.Stage == Confirmed) && !n.Lands.IsZero() && n.Moved.IsZero() {
+	if !n.Room.IsZero() && n.isExpected() && !n.Lands.IsZero() && n.Moved.IsZero() {
 		lines = append(lines, n.landingLabel()+": "+n.landing())
 	}
-	if start := n.Arrives; !start.IsZero() && n.Key.Kind != kindTerms && (n.Stage == Asked || n.Stage == Confirmed) {
+	if start := n.Arrives; !start.IsZero() && n.Key.Kind != kindTerms && n.isExpected() {
 		lines = append(lines, "Your colleague’s arrival date is "+start.Long())
 	}
 	if n.Pays != "" && n.change == (Change{}) && !n.withholdsTerms() {

@@ -7,7 +7,8 @@ const kindLead = "lead_changed"
 
 // hasLeadNews leaves out a change that a later confirmation already covers.
 func (a *Agreement) hasLeadNews() bool {
-	return (a.Stage == Accepted || a.Stage == Confirmed || a.Staying) && !a.LeadChanged.IsZero() && a.LeadChanged >= a.Since
+	hasAgreed := a.Stage == Accepted || a.goesAhead()
+	return hasAgreed && !a.LeadChanged.IsZero() && a.LeadChanged >= a.Since
 }
 
 // newContact names the lead who has taken over.

@@ -55,7 +55,9 @@ func jointNotice(parts []Notice) Notice {
 		return cmp.Or(cmp.Compare(a.AskedAt, b.AskedAt), slices.Compare(a.ID[:], b.ID[:]))
 	})
 	n, whole := parts[0], *parts[0].Agreement
-	whole.joined, whole.People, whole.Introduction.Guests = parts, len(parts), nil
+	whole.joined = parts
+	whole.People = len(parts)
+	whole.Introduction.Guests = nil
 	for _, part := range parts {
 		whole.Introduction.Guests = append(whole.Introduction.Guests, part.Introduction.Guests...)
 		n.Due = min(n.Due, part.Due)

@@ -27,12 +27,12 @@ func (a *Agreement) knowsOldFlight() bool {
 }
 
 func (a *Agreement) isOpenPickup() bool {
-	return a.Help == core.OfferPickup && (a.Stage == Asked || a.Stage == Confirmed) && !a.Lands.IsZero()
+	return a.Help == core.OfferPickup && a.isExpected() && !a.Lands.IsZero()
 }
 
 // endsMovedPickup reports whether a driver who is stood down may have another day in their diary than the one requested.
 func (n *Notice) endsMovedPickup() bool {
-	return n.Help == core.OfferPickup && (n.Key.Kind == kindCancelled || n.Key.Kind == kindWithdrawn) && !n.Replaced &&
+	return n.Help == core.OfferPickup && n.isCalledOff() && !n.Replaced &&
 		slices.ContainsFunc(n.Given, func(g Given) bool { return g.Key.Kind == kindMoved })
 }
 

@@ -27,7 +27,7 @@ func (n *Notice) stillOn() string {
 		return fmt.Sprintf("The booking still goes ahead for %s, with the same dates and rent.", plural.Of(n.People, "guest"))
 	case n.Key.Kind == kindMoved && n.People > 1 && n.flies():
 		return "The booking still goes ahead for all the guests."
-	case n.Others > 0 && (n.Key.Kind == kindCancelled || n.Key.Kind == kindWithdrawn || n.Key.Kind == kindMoved):
+	case n.Others > 0 && (n.isCalledOff() || n.Key.Kind == kindMoved):
 		what := "The arrangement"
 		if n.Help == core.OfferPickup {
 			what = "The pickup"

@@ -8,7 +8,10 @@ import (
 
 // Request returns the question that began the agreement, whatever has become of it. It is never current.
 func (a Agreement) Request() Notice {
-	a.Stage, a.Introduction, a.Replaced = Asked, Introduction{}, false
+	a.Stage = Asked
+	a.Introduction = Introduction{}
+	a.Replaced = false
+
 	key := core.NoticeKey{Person: a.Person, Kind: command.TaskAnswerRequest, About: a.ID}
 	if a.Room.IsZero() {
 		key.Kind = command.TaskAnswerPairing

@@ -186,7 +186,8 @@ func jobsOf(b *core.Booking) (all, one string) {
 
 // isAboutRentDue reports whether the notice concerns the nights that rent is due for, which may not be those booked.
 func (n *Notice) isAboutRentDue() bool {
-	return (n.Key.Kind == kindPayer || n.Key.Kind == kindTerms || n.Departure.EndsStay() || !n.change.RentFrom.IsZero()) && n.counted.Nights() > 0
+	changesMoney := n.Key.Kind == kindPayer || n.Key.Kind == kindTerms || n.Departure.EndsStay() || !n.change.RentFrom.IsZero()
+	return changesMoney && n.counted.Nights() > 0
 }
 
 func (n *Notice) corrected() string {

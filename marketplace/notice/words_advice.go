@@ -67,8 +67,9 @@ func (n *Notice) beforeAnswering() (all []string) {
 
 // amendAgreement is needed because the host's signed copy has the first terms.
 func (n *Notice) amendAgreement() []string {
+	hasSignedCopy := n.takesLodgers || n.Tenancy != ""
 	switch {
-	case !n.takesLodgers && n.Tenancy == "" || n.Stage != Confirmed && !n.Staying:
+	case !hasSignedCopy, !n.goesAhead():
 	case n.Key.Kind == command.TaskAnswerChange:
 		return []string{"If you accept, please amend your agreement with your guest."}
 	case n.Key.Kind == kindChangeMade, n.Key.Kind == kindPayer, n.Key.Kind == kindTerms && n.Heard.OnlyNights:
@@ -109,7 +110,9 @@ func (a *Agreement) AgreedWithoutLead() bool {
 
 // missesNote reports whether the node's email is all that the host will get, and lacks the note.
 func (n *Notice) missesNote() bool {
-	return !n.UsesSettle && (n.State == Waiting || n.State == Mailed && !n.byLead) && n.note() != "" && !n.wasEmailedNote()
+	nodeHasMailed := n.State == Mailed && !n.byLead
+	isLeftToNode := n.State == Waiting || nodeHasMailed
+	return !n.UsesSettle && isLeftToNode && n.note() != "" && !n.wasEmailedNote()
 }
 
 // noteKey records that the node's email had the note. To earlier versions it is the request again.

@@ -64,7 +64,8 @@ func (n *Notice) moneyRows(rows payment.Proposal) []payment.Row {
 	if !isFirst && !n.hasPayerNews() {
 		rows.Trust.Note = ""
 	}
-	isAboutDates := n.Key.Kind == kindMoved || n.Key.Kind == kindDayBefore || n.change != Change{} && !slices.Contains(rows.Changed, rows.Rent)
+	proposesOnlyDates := n.change != Change{} && !slices.Contains(rows.Changed, rows.Rent)
+	isAboutDates := n.Key.Kind == kindMoved || n.Key.Kind == kindDayBefore || proposesOnlyDates
 	if isAboutDates && !isFirst {
 		rows.Rent = payment.Row{}
 	}
@@ -115,7 +116,9 @@ func (n *Notice) rows() payment.Proposal {
 		return payment.Proposal{Rows: stay.Rows(payment.ToHost)}
 	}
 	c := core.BookingChange{RentFrom: n.change.RentFrom}
-	c.Facts.Dates, c.Facts.Week, c.Facts.Deadline = cmp.Or(n.change.Dates, n.Dates), cmp.Or(n.change.Week, n.Week), n.change.Deadline
+	c.Facts.Dates = cmp.Or(n.change.Dates, n.Dates)
+	c.Facts.Week = cmp.Or(n.change.Week, n.Week)
+	c.Facts.Deadline = n.change.Deadline
 	// It is priced from when it was asked, so that a reminder and a quotation have the same figures.
 	return stay.After(n.folded(), &c, n.change.Asked.Date(), payment.ToHost)
 }

@@ -112,7 +112,9 @@ func (m *Month) Stays() (all []StayBalance) {
 			all = append(all, key)
 		}
 		s := &all[places[key]]
-		s.Host, s.Guest, s.Room = r.host.Name, cmp.Or(s.Guest, r.guest), r.room
+		s.Host = r.host.Name
+		s.Guest = cmp.Or(s.Guest, r.guest)
+		s.Room = r.room
 		if !r.booked {
 			s.Add(r.sums)
 			owed[key] = append(owed[key], r.RentRow)

@@ -100,7 +100,9 @@ func addOpenRows(balances Balances, lists []*exported) {
 
 // checkAccount relates a row to the host's earlier lists and other months.
 func (m *Month) checkAccount(r sentRow, add func(label, text string)) {
-	name, now, recorded := m.payee(r).Name, *r.balance, m.audit.recorded.Of(r.payee)
+	name := m.payee(r).Name
+	now := *r.balance
+	recorded := m.audit.recorded.Of(r.payee)
 	switch {
 	case r.paid != nil:
 		return

@@ -92,7 +92,8 @@ func (r sentRow) listed(owesTrust bool) core.ListedRow {
 
 func listedAmount(list *core.RentListed, r core.ListedRow) Amount {
 	a := sentRow{RentRow: r.Row}.amount()
-	a.State, a.On, a.Missed, a.Recovery = State(r.State), r.On, r.Missed, r.Recovery
+	a.State, a.On = State(r.State), r.On
+	a.Missed, a.Recovery = r.Missed, r.Recovery
 	a.Marked, a.List = Step{Ref: r.MarkedIn, Clock: r.MarkedAt}, ListKey{Org: list.Org, Month: list.Month}
 	if !r.SentIn.IsZero() {
 		a.Exported = Step{Ref: r.SentIn, Clock: r.SentAt}

@@ -26,7 +26,9 @@ func (l *exported) isPartial() bool { return l.outside && l.Through == l.Month }
 // paid marks them all, which shows that somebody has seen them together.
 func (l *exported) twins(unreplaced []*exported) (all []*exported) {
 	for _, other := range unreplaced {
-		if other.counts || other.Month != l.Month || other.Org != l.Org || other.withdrawn() || other.outside && l.outside {
+		isSameMonth := other.Month == l.Month && other.Org == l.Org
+		bothPaidOutside := other.outside && l.outside
+		if !isSameMonth || other.counts || other.withdrawn() || bothPaidOutside {
 			continue
 		}
 		markedOther := func(d core.DeviceID) bool { return slices.Contains(other.markers, d) }
@@ -56,10 +58,14 @@ func (r sentRow) amount() Amount {
 	}
 	switch {
 	case r.paid != nil:
-		a.State, a.On, a.Marked = Paid, r.paid.on, r.paid.step
+		a.State = Paid
+		a.On = r.paid.on
+		a.Marked = r.paid.step
 		a.Recovery = r.paid.pence < 0
 	case r.missed():
-		a.State, a.Missed, a.Marked = Sent, true, r.own.step
+		a.State = Sent
+		a.Missed = true
+		a.Marked = r.own.step
 	case r.sent != nil:
 		a.State, a.On = Sent, r.sent.on
 	}

@@ -35,7 +35,8 @@ func ReadGuarantees(ctx context.Context, src GuaranteesSource) (all []Guarantee,
 		return nil, err
 	}
 	err = src.WithView(ctx, func(v command.View) error {
-		sys, me, today := v.System(), v.Actor(), core.DateOf(v.Now())
+		sys, me := v.System(), v.Actor()
+		today := core.DateOf(v.Now())
 		for _, row := range rows {
 			a, err := v.Arrival(row.Arrival)
 			if err != nil {

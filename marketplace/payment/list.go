@@ -72,7 +72,9 @@ func (b *Books) List(day core.Date) List {
 		}
 	}
 	record.AsBooked = appendNew(record.AsBooked, b.asBooked...)
-	if !same || l.New > 0 || len(b.asBooked) > 0 || len(b.Payees) > 0 && l.hasNewlyMissed() {
+	hasNewRows := l.New > 0 || len(b.asBooked) > 0
+	asksAgain := func() bool { return len(b.Payees) > 0 && l.hasNewlyMissed() }
+	if !same || hasNewRows || asksAgain() {
 		l.record = record
 	}
 	return l
@@ -149,7 +151,8 @@ func (l List) Decide(v command.View) (drafts []core.Draft, _ error) {
 	parts := max(1, (len(l.Rows)+core.MaxRentRows-1)/core.MaxRentRows)
 	for i := range parts {
 		part, rest := l.record, l.Rows[i*core.MaxRentRows:]
-		part.Part, part.Parts, part.Rows = i, parts, rest[:min(len(rest), core.MaxRentRows)]
+		part.Part, part.Parts = i, parts
+		part.Rows = rest[:min(len(rest), core.MaxRentRows)]
 		if i > 0 {
 			part.AsBooked = nil
 		}
@@ -193,7 +196,9 @@ func changesIn(lists []*exported, unexported []core.RentRow) (all []Change) {
 	rows := slices.DeleteFunc(slices.Clone(unexported), func(r core.RentRow) bool { return !r.Adjusts })
 	slices.SortFunc(rows, func(x, y core.RentRow) int { return cmp.Compare(x.From, y.From) })
 	for len(rows) > 0 {
-		month, stays, n := monthOf(rows[0].From), map[core.ID]bool{}, 0
+		month := monthOf(rows[0].From)
+		stays := map[core.ID]bool{}
+		n := 0
 		for ; n < len(rows) && rows[n].From < month.To; n++ {
 			stays[rows[n].Booking] = true
 		}

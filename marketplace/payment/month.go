@@ -32,7 +32,10 @@ type Charge struct {
 }
 
 func (a *Charge) add(b Charge) {
-	a.Nights, a.Owed, a.FromGuest, a.Booked = a.Nights+b.Nights, a.Owed+b.Owed, a.FromGuest+b.FromGuest, a.Booked+b.Booked
+	a.Nights += b.Nights
+	a.Owed += b.Owed
+	a.FromGuest += b.FromGuest
+	a.Booked += b.Booked
 }
 
 // Line is one stay in a month.

@@ -26,7 +26,9 @@ func (m *Month) Statements() (all []Statement, _ error) {
 	if err != nil {
 		return nil, err
 	}
-	balances, leftOut, rowsOf := recorded.Balances(), m.hostsLeftOut(recorded.List.Rows), map[Payee][]tableRow{}
+	balances := recorded.Balances()
+	leftOut := m.hostsLeftOut(recorded.List.Rows)
+	rowsOf := map[Payee][]tableRow{}
 	for _, r := range recorded.tableRows() {
 		rowsOf[r.host.key] = append(rowsOf[r.host.key], r)
 	}

@@ -76,7 +76,8 @@ func (m *Month) hostTable() *report.Table {
 		first := rows[0]
 		var joined []tableRow
 		var slept []core.RentRow
-		host, owed, booked := first.host, "", ""
+		var owed, booked string
+		host := first.host
 		for ; len(rows) > 0 && rows[0].host.key == host.key; rows = rows[1:] {
 			r := rows[0]
 			if r.booked {

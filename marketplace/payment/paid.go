@@ -178,7 +178,14 @@ func (l List) lastPaid(day core.Date) (lists []*exported) {
 		if !version.paid {
 			continue
 		}
-		if len(lists) == 0 || version.Org != lists[0].Org || total(version.Rows) == total(lists[0].Rows) && !lists[0].asksAgain() {
+		if len(lists) == 0 {
+			lists = append(lists, version)
+			continue
+		}
+		newest := lists[0]
+		isAnotherTrusts := version.Org != newest.Org
+		isSameRequest := total(version.Rows) == total(newest.Rows) && !newest.asksAgain()
+		if isAnotherTrusts || isSameRequest {
 			lists = append(lists, version)
 		}
 	}

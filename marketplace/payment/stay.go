@@ -137,7 +137,8 @@ func goesAhead(state core.BookingState) bool {
 
 func (s *Stay) resolve() {
 	own := s.facts.SetFor(s.Booking)
-	s.Terms, s.Deposit, s.Own = own.Terms, own.Deposit, own.Terms.Payer != core.PayerUnset
+	s.Terms, s.Deposit = own.Terms, own.Deposit
+	s.Own = own.Terms.Payer != core.PayerUnset
 	if len(s.guests) > 0 {
 		s.Terms = core.PaymentTerms{}
 	}

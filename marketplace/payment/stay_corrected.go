@@ -11,7 +11,9 @@ import (
 // Corrected returns the stay as it would be with a booking's rents, other nights and any terms among some drafts.
 func (s Stay) Corrected(b *core.Booking, dates core.Range, drafts []core.Draft) Stay {
 	if s.days = bookings.StayDaysOf(b.WithDues(s.dues)); s.days.Paid.From != dates.From {
-		s.days.Paid, s.days.MovesIn, s.days.Undecided = dates, dates.From, false
+		s.days.Paid = dates
+		s.days.MovesIn = dates.From
+		s.days.Undecided = false
 	}
 	s.nights, s.priced = dates, nights.Stay{Week: b.Week, Earlier: b.Earlier, Began: dates.From}
 	for _, d := range drafts {
@@ -36,8 +38,7 @@ func (s Stay) AsRecorded() Stay {
 		s.dues = nil
 	}
 	if s.days.Undecided {
-		first := s.days.Booked.From
-		s.nights.From, s.priced.Began, s.days.Paid.From, s.days.Undecided = first, first, first, false
+		s.startRentOn(s.days.Booked.From)
 	}
 	s.guests = slices.Clone(s.guests)
 	for i := range s.guests {
@@ -56,8 +57,8 @@ func (s Stay) AsRecorded() Stay {
 // assuming returns the stay as it will be once some bookings' arrivals are recorded on their probable first nights.
 func (s Stay) assuming(firstNights map[core.ID]core.Date) Stay {
 	if first := firstNights[s.Booking]; !first.IsZero() {
-		s.nights.From, s.priced.Began, s.days.Paid.From = first, first, first
-		s.days.Recorded, s.days.Undecided = true, false
+		s.startRentOn(first)
+		s.days.Recorded = true
 	}
 	s.guests = slices.Clone(s.guests)
 	for i := range s.guests {
@@ -71,4 +72,12 @@ func (s Stay) assuming(firstNights map[core.ID]core.Date) Stay {
 	}
 	s.resolve()
 	return s
+}
+
+// startRentOn decides the first night that is paid for.
+func (s *Stay) startRentOn(first core.Date) {
+	s.nights.From = first
+	s.priced.Began = first
+	s.days.Paid.From = first
+	s.days.Undecided = false
 }

@@ -40,7 +40,9 @@ func (s *Stay) countOtherRecords(g *sharer) {
 	first := s.nights.From
 	for night := max(first, g.paysFrom(first)); night < min(alone.paysFrom(first), s.nights.To); night++ {
 		if s.wasExportedFor(g, night) {
-			g.terms, g.exception, g.earlier = alone.terms, alone.exception, alone.earlier
+			g.terms = alone.terms
+			g.exception = alone.exception
+			g.earlier = alone.earlier
 			g.terms.Nights = int(night-first) + 1
 			g.earlier.Nights += max(alone.terms.Nights-g.terms.Nights, 0)
 		}

@@ -52,7 +52,9 @@ type Set struct {
 
 // Change returns the command for a form that showed this stay. Saving it unchanged keeps any terms from another booking.
 func (s Stay) Change(terms core.PaymentTerms, deposit core.Pence) Set {
-	unchanged := s.Own && terms == s.Terms || !s.Own && terms.Payer == core.PayerUnset
+	keepsOwnTerms := s.Own && terms == s.Terms
+	keepsDefault := !s.Own && terms.Payer == core.PayerUnset
+	unchanged := keepsOwnTerms || keepsDefault
 	return Set{Booking: s.Booking, Terms: terms, Deposit: deposit, DepositOnly: unchanged && s.isCarried()}
 }
 

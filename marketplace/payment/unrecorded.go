@@ -110,7 +110,9 @@ func nextToExport(months Months, lists []*exported) core.Date {
 // assuming returns the books as they would be if the guests of some overdue bookings had arrived on their probable first nights.
 func (b *Books) assuming(arrived func(booking core.ID) bool) *Books {
 	then, firstNights := *b, map[core.ID]core.Date{}
-	then.Stays, then.Bookings, then.overdue = slices.Clip(b.Stays), slices.Clone(b.Bookings), nil
+	then.Stays = slices.Clip(b.Stays)
+	then.Bookings = slices.Clone(b.Bookings)
+	then.overdue = nil
 	for _, o := range b.overdue {
 		if arrived(o.booking) {
 			then.Stays, firstNights[o.booking] = append(then.Stays, o.stay()), o.nights.From
@@ -120,7 +122,9 @@ func (b *Books) assuming(arrived func(booking core.ID) bool) *Books {
 	}
 	for i := range then.Bookings {
 		if row := &then.Bookings[i]; !firstNights[row.Booking].IsZero() { // the trust's paid nights count from there
-			row.State, row.ArrivedOn, row.Lands = core.StateArrived, firstNights[row.Booking], 0
+			row.State = core.StateArrived
+			row.ArrivedOn = firstNights[row.Booking]
+			row.Lands = 0
 		}
 	}
 	return &then

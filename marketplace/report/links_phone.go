@@ -8,9 +8,9 @@ import (
 
 // phonePattern finds numbers that can be dialled. A UK number has a known length, so that opening hours after it are
 // left out. A number abroad has none, so it must end its phrase.
-var phonePattern = regexp.MustCompile(`(\+44 ?(?:\(0\) ?)?[1-9](?:[ -]?\d){9}|\(?\b0[1-9]\d(?:\)?[ -]?\d){8}|\b0800 ?1111)\b|` +
+var phonePattern = regexp.MustCompile(`(\+44 ?(?:\(0\) ?)?[1-9](?:[ -]?\d){9}|\(?\b0[1-9]\d(?:\)?[ -]?\d){8}|\b0800 1111|\b08001111)\b|` +
 	`(\+(?:[1-35-9]\d|4[0-35-9]|1 \d)(?:[ ()-]{0,2}\d){7,13})(?:$|[.,;)](?:\s|$)| [(·])|` +
-	`(?i:\b(?:call|phone|dial|ring):? )(999|111|101|116 ?123)(?:$|[^\d ]| \D)`)
+	`(?i:\b(?:call|phone|dial|ring):? )(999|111|101|116 123|116123)(?:$|[^\d ]| \D)`)
 
 // phoneRuns divides plain text into text and phone numbers.
 func phoneRuns(s string) (all []run) {

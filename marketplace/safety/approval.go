@@ -91,7 +91,10 @@ func (l checkList) read(lines []string) checkList {
 			continue
 		}
 		var err error
-		if c.id, err = core.ParseID(id); err == nil && c.check.Label() != "" && (c.on.IsZero() || c.on.Valid()) {
+		c.id, err = core.ParseID(id)
+		isKnownCheck := c.check.Label() != ""
+		hasSoundDate := c.on.IsZero() || c.on.Valid()
+		if err == nil && isKnownCheck && hasSoundDate {
 			l = l.merged(c)
 		}
 	}
@@ -195,7 +198,9 @@ func (d *desk) writeChecks(p *core.Person, list checkList) {
 // restate is the duty to bring an approval into line with its checks: after the policy has changed, or after two leads
 // recorded checks while offline.
 func (d *desk) restate(person core.ID) {
-	p, was, policy := d.sys.Persons[person], d.approved(person), d.policy()
+	p := d.sys.Persons[person]
+	was := d.approved(person)
+	policy := d.policy()
 	if was.Person.IsZero() || person == d.me.Person || !d.actsFor(d.me, p.Org) || was.Policy > policy.clock {
 		return
 	}

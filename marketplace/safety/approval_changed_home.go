@@ -53,8 +53,11 @@ func (d *desk) compareWithVisit(r command.RoomPlace, addresses []*core.Entry, gu
 	for i, e := range addresses {
 		address := d.open(e.Ref)[core.FieldAddress]
 		unchecked := i > 0 && guessed(e) && !visit.covers(e)
-		hidden = hidden || unchecked && address == "" && d.authorOf(e).Person == r.Host
-		if home.Was == "" || visit.covers(e) || !unchecked && rooms.IsSameAddress(home.Was, home.Is) {
+		hostTypedUnreadable := unchecked && address == "" && d.authorOf(e).Person == r.Host
+		hidden = hidden || hostTypedUnreadable
+
+		correctsVisitedHome := !unchecked && rooms.IsSameAddress(home.Was, home.Is)
+		if home.Was == "" || visit.covers(e) || correctsVisitedHome {
 			home.Was = cmp.Or(address, home.Was)
 		}
 		home.Is = cmp.Or(address, home.Is)

@@ -217,7 +217,9 @@ func (d *desk) approvalsBy(approval judge, wanted func(*core.Person) bool) (all 
 func (d *desk) approval(p *core.Person, rooms []command.RoomPlace, offers []command.OfferedHelp) Approval {
 	a, policy := Approval{Person: p.ID, Org: p.Org, Until: core.MaxDate}, d.policy()
 	needs := func(as *bool, checks Checks, until core.Date) {
-		*as, a.Needed, a.Until = true, a.Needed|checks, min(a.Until, until)
+		*as = true
+		a.Needed |= checks
+		a.Until = min(a.Until, until)
 	}
 	isNew := len(rooms)+len(offers) == 0
 	isComputer := isNew && p.Roles&^core.RoleAlwaysOn == core.RoleVolunteer && d.sys.IsAlwaysOn(p.ID, d.personName(p.ID))

@@ -189,7 +189,9 @@ func AttentionOf(v command.View, orgs []string) (Attention, error) {
 		if !isStaff(d.me) {
 			return a, nil
 		}
-		a.Incidents, a.Awaited, a.Unconfirmed = d.incidentsDue(orgs), d.stops().awaited, d.unconfirmedOwners()
+		a.Incidents = d.incidentsDue(orgs)
+		a.Awaited = d.stops().awaited
+		a.Unconfirmed = d.unconfirmedOwners()
 		a.Displaced = slices.DeleteFunc(d.displaced(), func(x Displaced) bool {
 			booked := x.Booking != nil && slices.Contains(orgs, x.Booking.Facts.GuestOrg) // only they can end it
 			return !booked && !slices.Contains(orgs, x.Org) && !(x.Unseen && d.isCoordinator())
@@ -212,20 +214,32 @@ func (d *desk) incidentsDue(orgs []string) (all []IncidentDue) {
 		if x.ended || x.reporterOnly {
 			continue
 		}
-		owner, oversees := d.ownerOf(x), x.kind == KindSafety && (d.isCoordinator() || !d.hasCoordinator(x))
+		owner := d.ownerOf(x)
+		isMine := owner == d.me.Person
+		oversees := x.kind == KindSafety && !d.leavesToCoordinator(x)
+
 		due := IncidentDue{Deleted: d.nearsDeletion(x)}
 		if !owner.IsZero() && d.now >= x.lastEvent()+quietDays*day {
 			due.Quiet = x.lastEvent()
 		}
+		last := x.read[len(x.read)-1]
+		due.Passed = isMine && last.fields[fieldAct] == actTake && last.by != owner
+
 		// A lead who reported a safety incident has done their part, and has the task of moving the guest.
 		// There is no such task if her bed is outside Settle.
 		hasActed := x.reporter() == d.me.Person && (x.kind != KindSafety || !x.place().IsZero())
-		untaken := owner.IsZero() && (d.isCoordinator() || oversees || slices.Contains(orgs, x.thread.org) && !hasActed)
-		chased := (due.Deleted || !due.Quiet.IsZero()) && (owner == d.me.Person || oversees || due.Deleted && d.isCoordinator())
-		last := x.read[len(x.read)-1]
-		due.Passed = owner == d.me.Person && last.fields[fieldAct] == actTake && last.by != owner
+		isForMyTrust := slices.Contains(orgs, x.thread.org) && !hasActed
+		shouldTake := d.isCoordinator() || oversees || isForMyTrust
+		untaken := owner.IsZero() && shouldTake
+
+		isNeglected := due.Deleted || !due.Quiet.IsZero()
+		mustSaveIt := due.Deleted && d.isCoordinator()
+		answersForIt := isMine || oversees || mustSaveIt
+		chased := isNeglected && answersForIt
+
 		if untaken || chased || due.Passed {
-			due.Incident, due.First = d.describeIncident(x), oversees && (untaken || !due.Quiet.IsZero())
+			due.Incident = d.describeIncident(x)
+			due.First = oversees && (untaken || !due.Quiet.IsZero())
 			all = append(all, due)
 		}
 	}

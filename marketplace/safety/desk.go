@@ -190,7 +190,8 @@ func (d *desk) hasCoordinated(person core.ID) bool {
 
 // actsFor reports whether someone is a coordinator or a lead at org. Every lead acts for "".
 func (d *desk) actsFor(a core.Actor, org string) bool {
-	return a.Roles.Has(core.RoleCoordinator) || org == "" && isStaff(a) || d.sys.IsLeadAt(a, org, d.today)
+	isForAnyLead := org == "" && isStaff(a)
+	return a.Roles.Has(core.RoleCoordinator) || isForAnyLead || d.sys.IsLeadAt(a, org, d.today)
 }
 
 // MaxText is the most characters in a report, a note or an outcome.

@@ -246,12 +246,7 @@ func (d *desk) feedback(r *core.Room, b *core.Booking) (f Feedback) {
 	f.complaints = map[core.ID]core.ID{}
 	for _, t := range d.threads(core.NoteAnswers, b.ID) {
 		for _, e := range d.opened(t) {
-			from := core.Side(e.number(fieldFrom))
-			author := d.authorOf(e.entries[0])
-			isHost := author.Person == r.HostPerson()
-			genuine := from == core.SideHost && (isHost || isStaff(author)) || !isHost && d.actsFor(author, t.org)
-			own := from == core.SideHost && e.by == d.me.Person
-			if !genuine || !own && (r.HostPerson() == d.me.Person || !d.readsAnswers(t, e)) {
+			if !d.isGenuineAnswer(r, t, e) || !d.maySeeAnswer(r, t, e) {
 				continue
 			}
 			switch e.fields[fieldAct] {
@@ -270,6 +265,26 @@ func (d *desk) feedback(r *core.Room, b *core.Booking) (f Feedback) {
 		}
 	}
 	return f
+}
+
+// isGenuineAnswer reports whether its author may speak for that side. A host never speaks for her guest, even if she is a lead.
+func (d *desk) isGenuineAnswer(r *core.Room, t *thread, e *event) bool {
+	author := d.authorOf(e.entries[0])
+	isByHost := author.Person == r.HostPerson()
+	isHostsSide := core.Side(e.number(fieldFrom)) == core.SideHost
+	if isHostsSide && (isByHost || isStaff(author)) {
+		return true
+	}
+	return !isByHost && d.actsFor(author, t.org)
+}
+
+// maySeeAnswer lets a host see only what she wrote herself, whatever other role she has.
+func (d *desk) maySeeAnswer(r *core.Room, t *thread, e *event) bool {
+	isHostsSide := core.Side(e.number(fieldFrom)) == core.SideHost
+	if isHostsSide && e.by == d.me.Person {
+		return true
+	}
+	return r.HostPerson() != d.me.Person && d.readsAnswers(t, e)
 }
 
 func (d *desk) readsAnswers(t *thread, e *event) bool {

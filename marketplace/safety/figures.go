@@ -176,7 +176,9 @@ func (c *counter) wasApproved(host core.ID, night core.Date) bool {
 		until := lastHostingDay(f)
 		if next != nil {
 			renewed := applies && lastHostingDay(next) >= until
-			applies = renewed || replacedOn > night && (next.Policy != f.Policy || next.Org != f.Org)
+			hasNewRules := next.Policy != f.Policy || next.Org != f.Org
+			outdatedLater := hasNewRules && replacedOn > night
+			applies = renewed || outdatedLater
 		}
 		if checkedInTime := until <= expiryOf(night); applies && checkedInTime && until >= night {
 			return true

@@ -77,12 +77,20 @@ func (d *desk) incidents() []*incident {
 // readIncident returns as much of an incident as the actor may read, or nil.
 func (d *desk) readIncident(t *thread) *incident {
 	x := d.decryptIncident(t)
-	if x == nil || d.actsFor(d.me, t.org) && !slices.Contains(x.hidden, d.me.Person) {
+	if x == nil {
+		return nil
+	}
+	if d.actsFor(d.me, t.org) && !slices.Contains(x.hidden, d.me.Person) {
 		return x
 	}
-	// A lead who has left the role no longer reads what they wrote in it.
+
+	// Anyone else reads only their own report. A lead who has left the role no longer reads what they wrote in it.
 	report := x.read[0]
-	if report.by != d.me.Person || x.party != d.me.Person && isStaff(d.authorOf(report.entries[0])) && !isStaff(d.me) {
+	if report.by != d.me.Person {
+		return nil
+	}
+	wroteAsLead := x.party != d.me.Person && isStaff(d.authorOf(report.entries[0]))
+	if wroteAsLead && !isStaff(d.me) {
 		return nil
 	}
 	return &incident{thread: t, matter: x.matter, records: x.records, read: x.read[:1], kind: x.kind, ended: d.ended(t, nil), reporterOnly: true}

@@ -59,12 +59,17 @@ func (c AddNote) Decide(v command.View) ([]core.Draft, error) {
 			return err
 		}
 		content := fields{fieldAct: actNote, fieldText: text}
-		if d.ownerOf(x).IsZero() && (d.isCoordinator() || x.kind != KindSafety || !d.hasCoordinator(x)) {
+		if d.ownerOf(x).IsZero() && !d.leavesToCoordinator(x) {
 			content[fieldOwner] = idLines(d.me.Person)
 		}
 		d.addEvent(x, content)
 		return nil
 	})
+}
+
+// leavesToCoordinator reports whether the actor is a lead, and this is a safety incident that a coordinator can take.
+func (d *desk) leavesToCoordinator(x *incident) bool {
+	return x.kind == KindSafety && !d.isCoordinator() && d.hasCoordinator(x)
 }
 
 func (d *desk) hasCoordinator(x *incident) bool {

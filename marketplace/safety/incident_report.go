@@ -222,7 +222,8 @@ func (c Report) subject(d *desk) (matter, error) {
 		if err != nil {
 			return matter{}, err
 		}
-		if r.HostPerson() == d.me.Person && b.State != core.StateDraft || isStaff(d.me) || d.supports(b.Facts.People...) {
+		wasAskedToHost := r.HostPerson() == d.me.Person && b.State != core.StateDraft
+		if wasAskedToHost || isStaff(d.me) || d.supports(b.Facts.People...) {
 			return d.matterOfBooking(r, b, about), nil
 		}
 	case !c.Pairing.IsZero():

@@ -116,8 +116,12 @@ func (d *desk) currentGuests(s *stop, orgs []string) []*core.Arrival {
 func (d *desk) currentAmong(listed iter.Seq[core.ID], orgs []string) (all []*core.Arrival) {
 	for _, guest := range slices.SortedFunc(listed, compareIDs) {
 		a, err := d.Arrival(guest)
-		if d.found(err) && !a.Closed && d.today <= a.Facts.At.Date()+guests.JourneyLasts &&
-			(d.isCoordinator() || slices.Contains(orgs, a.Facts.Org)) {
+		if !d.found(err) {
+			continue
+		}
+		isCurrent := !a.Closed && d.today <= a.Facts.At.Date()+guests.JourneyLasts
+		isMine := d.isCoordinator() || slices.Contains(orgs, a.Facts.Org)
+		if isCurrent && isMine {
 			all = append(all, a)
 		}
 	}

@@ -35,7 +35,8 @@ func (g Guards) KeptFromNotes(v command.View, index command.TieIndex, records []
 		}
 		ties, err := index.Ties(records)
 		for _, t := range ties {
-			if !t.Room.ID.IsZero() && !t.Person.IsZero() && (t.Hosted || t.Open) {
+			isMembersRoom := !t.Room.ID.IsZero() && !t.Person.IsZero()
+			if isMembersRoom && (t.Hosted || t.Open) {
 				x.Barred = with(x.Barred, d.coverOfPerson(t.Person).hidden...)
 			}
 		}

@@ -100,33 +100,53 @@ func wasStaff(p *core.Person) bool { return p.EverHeld(core.RoleLead | core.Role
 // NeededBy returns the computers that cannot read the stop but must apply the order. Each one is another place where the
 // stop could be found, so the people's own computers are left out until there is something to hide or refuse there.
 func (o *KeptAwayOrder) NeededBy(sys *core.System, today core.Date, ties []command.Tie, changed bool) []core.DeviceID {
-	// A lead has the leads' key, and may be the contact whom the guest's helpers are given.
-	coversLead := len(computersOf(sys, func(a core.Actor) bool { return o.Keeps(a) && isStaff(a) })) > 0 ||
-		slices.ContainsFunc(o.People, func(id core.ID) bool {
-			return !sys.HasLeft(id, core.RoleLead|core.RoleCoordinator) && sys.Persons[id] != nil
-		})
 	getsNews := slices.ContainsFunc(ties, func(t command.Tie) bool { return o.Owns(t) && !t.MovedIn })
 	getsEmails := getsNews || slices.ContainsFunc(ties, func(t command.Tie) bool { return o.Owns(t) && t.Open })
 	mayGrow := slices.ContainsFunc(ties, func(t command.Tie) bool { return o.Owns(t) && t.MayGrow })
-	drives := slices.ContainsFunc(ties, func(t command.Tie) bool { return o.Owns(t) && t.Drives && t.Open })
-	var expecting []core.ID // the helpers whose plans name that driver or lead
-	for _, t := range ties {
-		if t.Open && (drives && t.Hosted && !t.MovedIn || coversLead && !t.Agreement.IsZero() && !o.Owns(t)) {
-			expecting = append(expecting, t.Person)
-		}
-	}
-	var nodes []core.DeviceID
+	coversLead := o.coversLead(sys)
+	expecting := o.helpersExpecting(ties, coversLead)
+
+	var nodes []core.DeviceID // that would email any of them
 	for _, id := range slices.Concat(o.People, expecting) {
 		if p := sys.Persons[id]; p != nil && (getsEmails || slices.Contains(expecting, id)) {
 			nodes = append(nodes, sys.NodeOf(p.Org, today).Device)
 		}
 	}
+
 	return computersOf(sys, func(a core.Actor) bool {
 		if o.Keeps(a) {
-			return mayGrow || changed && (getsNews || isStaff(a) || wasStaff(sys.Persons[a.Person]))
+			wouldSeeChanges := getsNews || isStaff(a) || wasStaff(sys.Persons[a.Person])
+			hasSomethingToHide := changed && wouldSeeChanges
+			return mayGrow || hasSomethingToHide
+		}
+		if isStaff(a) { // they read the stop itself
+			return false
 		}
 		// They can still write about an agreement that has ended.
 		writesToLeads := slices.ContainsFunc(ties, func(t command.Tie) bool { return t.Person == a.Person })
-		return !isStaff(a) && (slices.Contains(nodes, a.Device) || slices.Contains(expecting, a.Person) || coversLead && writesToLeads)
+		mayWriteToStoppedLead := coversLead && writesToLeads
+		return slices.Contains(nodes, a.Device) || slices.Contains(expecting, a.Person) || mayWriteToStoppedLead
 	})
+}
+
+// coversLead matters because a lead has the leads' key, and may be the contact whom the guest's helpers are given.
+func (o *KeptAwayOrder) coversLead(sys *core.System) bool {
+	isKeptLead := func(a core.Actor) bool { return o.Keeps(a) && isStaff(a) }
+	isStillLead := func(id core.ID) bool {
+		return sys.Persons[id] != nil && !sys.HasLeft(id, core.RoleLead|core.RoleCoordinator)
+	}
+	return len(computersOf(sys, isKeptLead)) > 0 || slices.ContainsFunc(o.People, isStillLead)
+}
+
+// helpersExpecting returns the hosts and volunteers whose plans name a driver or lead who is kept away.
+func (o *KeptAwayOrder) helpersExpecting(ties []command.Tie, coversLead bool) (helpers []core.ID) {
+	drives := slices.ContainsFunc(ties, func(t command.Tie) bool { return o.Owns(t) && t.Drives && t.Open })
+	for _, t := range ties {
+		expectsDriver := drives && t.Hosted && !t.MovedIn
+		namesLead := coversLead && !t.Agreement.IsZero() && !o.Owns(t)
+		if t.Open && (expectsDriver || namesLead) {
+			helpers = append(helpers, t.Person)
+		}
+	}
+	return helpers
 }

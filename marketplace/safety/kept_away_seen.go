@@ -26,7 +26,8 @@ func (s Seen) withoutOtherHosts(sys *core.System, reader core.ID) Seen {
 	kept := Seen{}
 	for id, d := range sys.Devices {
 		log, owner := logOf(core.Ref{Device: id}), sys.Persons[d.Person]
-		if s[log] > 0 && owner != nil && (owner.ID == reader || owner.EverHeld(core.FullRoles)) {
+		isOwnOrStaffs := owner != nil && (owner.ID == reader || owner.EverHeld(core.FullRoles))
+		if s[log] > 0 && isOwnOrStaffs {
 			kept[log] = s[log]
 		}
 	}

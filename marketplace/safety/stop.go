@@ -73,7 +73,9 @@ func (d *desk) stops() *stopList {
 func (l *stopList) add(s *stop) {
 	l.all = append(l.all, s)
 	f := &l.filter
-	f.Hosts, f.Homes, f.IDs = with(f.Hosts, s.cover.filter().Hosts...), with(f.Homes, s.homes...), with(f.IDs, s.rooms...)
+	f.Hosts = with(f.Hosts, s.cover.filter().Hosts...)
+	f.Homes = with(f.Homes, s.homes...)
+	f.IDs = with(f.IDs, s.rooms...)
 	for _, id := range with(s.duplicates, s.person) {
 		l.people[id] = true
 	}

@@ -47,8 +47,9 @@ func (c *cover) size() int {
 }
 
 func (c *cover) covers(r command.RoomPlace) bool {
-	return !r.Host.IsZero() && r.Host == c.person || slices.Contains(c.duplicates, r.Host) ||
-		slices.Contains(c.homes, r.Home) || slices.Contains(c.rooms, r.ID)
+	isTheirs := !r.Host.IsZero() && r.Host == c.person
+	isOfTheirOtherRecord := slices.Contains(c.duplicates, r.Host)
+	return isTheirs || isOfTheirOtherRecord || slices.Contains(c.homes, r.Home) || slices.Contains(c.rooms, r.ID)
 }
 
 func (c *cover) filter() command.RoomSet {
@@ -112,7 +113,9 @@ func (d *desk) takeAll(c *cover, filter command.RoomSet) {
 // takeIn adds a private room's home to a cover, if the room is covered already or is at one of its addresses.
 func (d *desk) takeIn(c *cover, r command.RoomPlace) {
 	covered := c.covers(r)
-	if r.Supply != core.SupplyHome || !covered && (len(c.addresses) == 0 || !slices.Contains(c.outcodes, r.Outcode)) {
+	isNearby := len(c.addresses) > 0 && slices.Contains(c.outcodes, r.Outcode)
+	mayBeTheirHome := covered || isNearby
+	if r.Supply != core.SupplyHome || !mayBeTheirHome {
 		return
 	}
 	address := d.addressOf(r)

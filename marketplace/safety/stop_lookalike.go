@@ -67,6 +67,15 @@ func (d *desk) memberLookalikes(person core.ID) []string {
 	return d.lookalikes(d.personName(person), rooms.RoomContact{Email: contact.Email, Phone: contact.Phone})
 }
 
+// isKnownAndClear reports whether a member is a lead or is approved, and is not stopped.
+func (d *desk) isKnownAndClear(member core.ID) bool {
+	p := d.sys.Persons[member]
+	if p == nil || d.stops().people[member] {
+		return false
+	}
+	return d.isApproved(member) || isStaff(core.Actor{Roles: p.Roles})
+}
+
 func (d *desk) isApproved(person core.ID) bool {
 	ends := d.approvalEnds(d.merges().Kept(person))
 	return max(ends.host, ends.volunteer, ends.driver) > d.now
@@ -83,7 +92,7 @@ func (Guards) Resembles(v command.View, name, phone string) ([]string, error) {
 			return nil, nil
 		}
 		member, err := members.KnownAs(v, name, phone)
-		if p := d.sys.Persons[member]; p != nil && !d.stops().people[member] && (d.isApproved(member) || isStaff(core.Actor{Roles: p.Roles})) {
+		if d.isKnownAndClear(member) {
 			return nil, err
 		}
 		return alike, err

@@ -77,7 +77,8 @@ func (d *desk) announce(changes *Changes) {
 		return
 	}
 	mayBeStop := changes.Members || len(changes.Lists) > 0
-	if changes.Acted || changes.NewRoles || mayBeStop && len(d.listed(ListStops, core.ID{})) > 0 {
+	hasStopToHear := func() bool { return mayBeStop && len(d.listed(ListStops, core.ID{})) > 0 }
+	if changes.Acted || changes.NewRoles || hasStopToHear() {
 		d.drafts = append(d.drafts, core.Draft{Fact: &core.DeviceUpdated{}})
 	}
 }

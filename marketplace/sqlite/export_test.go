@@ -18,6 +18,7 @@ import (
 	"settle.example/settle/marketplace/volunteers"
 	"settle.example/settle/sync/identity"
 	"settle.example/settle/sync/oplog"
+	"settle.example/settle/marketplace/notice"
 )
 
 // Rules is the version of the folds and projections.
@@ -686,4 +687,26 @@ func StoredText(ctx context.Context, s *Store) (text string, err error) {
 		return err
 	})
 	return text + fmt.Sprint(plain), err
+}
+
+// everyRow is the lookups without their narrowing: every booking and pairing reaches the rules.
+type everyRow struct{ *lookups }
+
+func (l everyRow) BookingRows(*notice.Scope) []notice.BookingRow {
+	return l.bookingRows("1 ORDER BY b.asked_at, b.id", params{})
+}
+
+func (l everyRow) PairingRows(*notice.Scope) []notice.PairingRow {
+	return l.pairingRows("1 ORDER BY p.asked_at, p.id", params{})
+}
+
+// AgreementsWithNews returns what the user's notices are made from, both as usual and when no query narrows.
+func AgreementsWithNews(ctx context.Context, s *Store) (narrowed, whole []notice.Agreement, err error) {
+	_, err = answer(ctx, s, func(l *lookups) bool {
+		trusts := l.Affairs().Orgs
+		narrowed = notice.NewDesk(l).Agreements(trusts, core.ID{})
+		whole = notice.NewDesk(everyRow{l}).Agreements(trusts, core.ID{})
+		return true
+	})
+	return narrowed, whole, err
 }

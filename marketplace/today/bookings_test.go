@@ -27,7 +27,7 @@ func TestARequestSaysWhoMustAnswerAndByWhen(t *testing.T) {
 	var b *today.Booking
 	managed := func(h *home) { h.reader, b.Host = h.maya, core.ID{} }
 	checkHome(t, func(h *home) { h.reader, b = h.sam, h.listBooking(core.StateRequested) }, homeCases{
-		{"the host", asIs, "stay in your room … The trust pays. … by 20 January … will expire"},
+		{"the host", asIs, "stay in your room … The trust pays the host £140.00 … by 20 January … will expire"},
 		{"during their turn", func(h *home) { h.row.TurnEnds = at(1, 9) }, "by 16 January … another host may also be asked"},
 		{"after their turn", func(h *home) { h.row.TurnEnds = morning }, "You can still accept"},
 		{"a host without Settle", managed, "Sam does not use Settle"},

@@ -142,7 +142,7 @@ func TestTodayComesFirstWithEachPersonOnce(t *testing.T) {
 		{Kind: command.TaskPlaceArrival, Count: 64, Title: "64 people need a bed in the next 3 weeks (including 3 named above)", Named: true, Button: "Find beds", NoBed: true, Urgent: true},
 		{Kind: command.TaskAnswerRequest, Count: 1, Title: "1 room request needs an answer", Button: "View requests"},
 	})
-	expect.Equal(t, l.lookups, 6) // only what is shown is worded
+	expect.Equal(t, l.lookups, 7) // only what is shown is worded
 
 	reached := map[core.ID]bool{}
 	for offset := 0; offset < 100; offset += 25 {
@@ -351,7 +351,12 @@ func (*home) DescribePlan(p *coming.Plan) { p.LeadName = "Ruth" }
 
 func (*home) OwnHelp(id core.ID) coming.Plan { return coming.Plan{ID: id, LeadName: "Ruth"} }
 
-func (*home) WhoPays(core.ID) []string { return []string{"The trust pays."} }
+func (*home) WhoPays(booking core.ID) payment.Stay {
+	trustPays := &core.PaymentSet{Booking: booking, Terms: core.PaymentTerms{Payer: core.PayerTrust}}
+	facts := bookings.PaymentFacts{OrgName: "The trust", Entries: []*core.Entry{{Fact: trustPays}}}
+	b := payment.Booking{BookingRow: bookings.BookingRow{Booking: booking, Dates: fortnight, Week: 7000}, Everyone: []core.ID{{1}}}
+	return b.WhoPays(facts, nil)
+}
 
 func (h *home) Party(*core.Booking) ([]string, core.Needs) {
 	if h.nameless {

@@ -36,12 +36,14 @@ func (h *Helping) Check(asked Findings) Findings {
 }
 
 func (h *Helping) checkTerms() Findings {
-	f, airport, dated := &h.Offer.Facts, h.Wanted.Airport, !h.Day.IsZero()
+	f, airport := &h.Offer.Facts, h.Wanted.Airport
+	dated := !h.Day.IsZero()
+	isAfterOffer := !f.Until.IsZero() && h.Day > f.Until
 	return Left.If(h.HasLeft) |
 		NotOffered.If(f.Kind != h.Wanted.Kind || !h.State.IsOffered()) |
 		WrongAirport.If(airport != "" && len(f.Airports) > 0 && !slices.Contains(f.Airports, airport)) |
 		WrongDay.If(dated && f.Kind.OneOff() && f.Days != 0 && f.Days&dayOf(h.Day) == 0) |
-		OutsideDates.If(dated && (h.Day < f.From || !f.Until.IsZero() && h.Day > f.Until)) |
+		OutsideDates.If(dated && (h.Day < f.From || isAfterOffer)) |
 		TooFewSeats.If(h.Wanted.Seats > h.Offer.Means) |
 		Away.If(h.Volunteer.AwayOn(h.Day))
 }

@@ -130,7 +130,8 @@ func (s *Stay) spells(j *arrivals.Journey, nights core.Range) (all []spell) {
 		all = append(all, spell{nights: away.Nights, doubt: doubtWords(away.Place, away.Nights.From), isUndated: mayHaveGoneSooner})
 	}
 	hasSaid := func(n diary.Note) bool {
-		return !n.Left.IsZero() && n.Left == s.Booking && (n.About == j.Arrival || len(s.Journeys) == 1)
+		isAboutThisGuest := n.About == j.Arrival || len(s.Journeys) == 1
+		return !n.Left.IsZero() && n.Left == s.Booking && isAboutThisGuest
 	}
 	if slices.ContainsFunc(s.Reminders, hasSaid) {
 		all = append(all, spell{nights: core.Range{From: core.MinDate, To: core.MaxDate}, doubt: saidLeft})

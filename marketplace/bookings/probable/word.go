@@ -14,7 +14,9 @@ import (
 // WordAbout returns the open reminder that puts a booking in doubt, or nil. It prefers the newest.
 func (n *News) WordAbout(booking core.ID) (word *diary.Note) {
 	for i, note := range n.Reminders {
-		if (note.Left == booking || note.Email.IsAbout(booking)) && (word == nil || note.At > word.At) {
+		isAboutIt := note.Left == booking || note.Email.IsAbout(booking)
+		isNewest := word == nil || note.At > word.At
+		if isAboutIt && isNewest {
 			word = &n.Reminders[i]
 		}
 	}

@@ -13,7 +13,7 @@ import (
 )
 
 // These implement the part of [notice.Records] that returns bookings and pairings. They only narrow: who_bookings.go and
-// who_help.go in that package decide. TestNarrowingChangesNoNotice checks that no condition here loses a notice.
+// who_help.go in that package decide. TestBusyWeeks checks that no condition here loses a notice.
 
 // mayHaveNews narrows the bookings b, by indexes.
 const mayHaveNews = `b.booking IN (

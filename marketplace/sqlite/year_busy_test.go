@@ -53,6 +53,7 @@ var (
 //   - If any one lead stops working, each guest's pack and first call still reach a colleague.
 //   - If hosts answer their rent emails truthfully, and leads act on the replies, the lists add up to the true rent of every
 //     host who got one. No rent email tells a host of a departure, move or stop.
+//   - The queries that narrow the bookings and matches never change who is told what.
 //   - Every wish for help is arranged, withdrawn or listed.
 //   - Moving a guest between rooms of equal rent never changes what she or her trust pays. Each history ends with such moves.
 func TestBusyWeeks(t *testing.T) {
@@ -62,11 +63,13 @@ func TestBusyWeeks(t *testing.T) {
 			w.recordsNothing = w.leads[weekTrusts[seed/2%2]]
 		}
 		w.play()
+		w.checkNarrowing()
 		w.changeUnrecordedStays()
 		w.checkSealedKinds()
 		w.upsetFirstNights()
 		w.checkStories()
 		w.forgetGuests()
+		w.checkNarrowing()
 		w.loseALead()
 		w.answerRentEmails()
 		checkMovesCostNothing(w.t, w.Rand, w.coordinator.store, w.clock, "RTP") // no always-on computer takes its calendars

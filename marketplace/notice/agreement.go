@@ -155,14 +155,14 @@ type Given struct {
 type Details struct {
 	Name, RoomTitle, LeadName, LeadOrgName, OrgName string
 	Tenancy                                         string // [rooms.TenancyWarning]
-	Pays                                            string // who pays the rent; the store adds it
-	Going                                           string // the town and first part of the postcode that a driver goes to; the store adds it
+	Pays                                            string // who pays the rent; the desk adds it
+	Going                                           string // the town and first part of the postcode that a driver goes to; the desk adds it
 
-	// The store adds these for a host's email.
+	// The [Desk] adds these for a host's email.
 	Stay     *payment.Stay
 	OnlyRoom bool // the host has no other, so it needs no name
 
-	LeadsOwnNumber string // the store adds it for a draft
+	LeadsOwnNumber string // the desk adds it for a draft
 
 	// These are sealed. An email only has those in an [Introduction].
 	Phone, Email, Reference, Guest string

@@ -19,7 +19,7 @@ type Script struct {
 	Whole   bool // [Notice.Summary] would add nothing
 }
 
-// Script returns what to say. It names a guest only if the store has added an [Introduction].
+// Script returns what to say. It names a guest only if the [Desk] has added an [Introduction].
 func (n *Notice) Script(now core.Instant) Script { return n.script(now, n.addStay) }
 
 // ScriptAfterYes leaves out the terms of a stay, for a host who has agreed to them in the same call.

@@ -98,7 +98,7 @@ func (p Prompt) compose(usesSettle bool) EmailBody {
 	return EmailBody{{Heading: heading}, {Text: rest}, terms, {Text: p.advice}, details, {Contact: lines(p.contact)}}
 }
 
-// Introducing returns a reminder with the agreement's [Introduction], if the store has added its details.
+// Introducing returns a reminder with the agreement's [Introduction], if the [Desk] has added its details.
 func (p Prompt) Introducing(a *Agreement) Prompt {
 	if lines := a.guestLines(false); lines != nil {
 		if a.Going != "" {

@@ -68,7 +68,7 @@ func sharesOf(s payment.Stay) Shares {
 	return Shares{trust.Rent, guest.Rent, s.Terms.ViaTrust && guest.Rent > 0}
 }
 
-// Terms returns the present terms. They have no money unless the store has added who pays.
+// Terms returns the present terms. They have no money unless the [Desk] has added who pays.
 func (a *Agreement) Terms() Terms {
 	t := Terms{Guests: a.Sharers, Starts: a.Arrives}
 	if t.Guests == nil {

@@ -21,7 +21,7 @@ type Introduction struct {
 	Allowed  bool         // the trusts let such details be emailed
 	Released bool         // a lead's computer has passed the present details to the node
 
-	// The store adds these for a lead who has to pass them on, and for a node that may email them to this person.
+	// The [Desk] adds these for a lead who has to pass them on, and for a node that may email them to this person.
 	Guests []Guest
 	Lead   string // their name and phone number
 
@@ -166,7 +166,7 @@ func (a *Agreement) who() guests.Noun { return guests.NounFor(!a.Room.IsZero()) 
 
 func (a *Agreement) nameLabel() string { return string(a.who()) + "’s name" }
 
-// guestLines returns the details, a line each. It is empty unless the store has added them.
+// guestLines returns the details, a line each. It is empty unless the [Desk] has added them.
 func (a *Agreement) guestLines(byPhone bool) (all []string) {
 	add := func(label, value string) {
 		if value != "" {

@@ -10,7 +10,7 @@ import (
 	"settle.example/settle/marketplace/payment"
 )
 
-// stay has only the dates and rent, unless the store has added who pays.
+// stay has only the dates and rent, unless the [Desk] has added who pays.
 func (a *Agreement) stay() payment.Stay {
 	if a.Stay != nil {
 		return *a.Stay

@@ -21,7 +21,7 @@ type Source interface {
 	Plan(ctx context.Context, id core.ID) (Plan, error)
 }
 
-// Plan is a booking, one-off help or the landing of a buddy's guest. The store adds the texts only when they are needed.
+// Plan is a booking, one-off help or the landing of a buddy's guest. Its texts are added only when they are needed.
 type Plan struct {
 	ID       core.ID
 	Person   core.ID // the host or volunteer

@@ -6,6 +6,9 @@ import (
 	"settle.example/settle/marketplace/core"
 )
 
+// nearLanding is how long before a landing an email stops being enough.
+const nearLanding = 48 * hour
+
 const shortNotice = "The plans changed at short notice."
 
 // reasonToCall says why a lead must phone. It is empty if there is no need. The first case that applies decides.
@@ -62,7 +65,7 @@ func (n *Notice) upsetsPlans() bool {
 	return false
 }
 
-// isAtShortNotice reports whether plans changed so near the landing that an email may be read too late.
+// isAtShortNotice reports whether plans changed within [nearLanding] of the start, when an email may be read too late.
 func (n *Notice) isAtShortNotice() bool {
 	if !n.upsetsPlans() || n.Cause == CauseNoShow || n.Due.IsZero() {
 		return false

@@ -47,11 +47,10 @@ const NewsDays = 14
 
 // Lengths of time, in the seconds of an Instant.
 const (
-	hour        = 3600
-	day         = 24 * hour
-	patience    = hour // with a node or relay
-	nearLanding = 48 * hour
-	soon        = 7 * day // from then on, no call is put off
+	hour     = 3600
+	day      = 24 * hour
+	patience = hour    // with a node or relay
+	soon     = 7 * day // from then on, no call is put off
 )
 
 // Notice is one thing to tell a host or volunteer.

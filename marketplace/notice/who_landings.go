@@ -1,11 +1,11 @@
 package notice
 
 import (
-"cmp"
-"slices"
+	"cmp"
+	"slices"
 
-"settle.example/settle/marketplace/core"
-"settle.example/settle/marketplace/guests"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 )
 
 // When a flight moves:
@@ -13,11 +13,11 @@ import (
 //   - A host who has accepted hears of it, unless the guest sleeps somewhere else first. The host of a shared booking hears
 //     of each guest's. One who has since agreed new dates for it in Settle needs no telling.
 //   - A driver who has accepted hears of it, and is asked whether they can still go.
-//   - A buddy or mentor only hears if the day changes. Anyone else who gives one-off help is not told.
+//   - A buddy or mentor only hears if the day changes: see [Agreement.startDiffers]. Any other volunteer is not told.
 //   - Someone who is stopped hears nothing: see [Desk.applyStop]. Nor does the host of a room that has none.
 //
-// This file decides whose landing counts, and leaves it in Agreement.Lands and Moved. [Agreement.currentNotices] turns that
-// into a notice, and [Notice.reasonToCall] says whether a lead must phone.
+// This file decides whose landing counts, and leaves it in Agreement.Lands and Moved. [news.addMovedLanding] turns that
+// into a notice. A lead must phone if it cannot be emailed or comes at short notice: see [Notice.reasonToCall].
 
 // addHostsLandings finds the landings that affect a host.
 func (d *Desk) addHostsLandings(g *Agreement, seesGuests bool) {

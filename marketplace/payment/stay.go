@@ -1,7 +1,6 @@
 package payment
 
 import (
-	"cmp"
 	"context"
 	"slices"
 
@@ -119,11 +118,6 @@ func newStay(facts bookings.PaymentFacts, b *Booking, bookingsOf func(core.ID) [
 	s.seat(b, bookingsOf)
 	s.resolve()
 	return s
-}
-
-// nightsOf returns the nights as they happened, or else as they are booked.
-func nightsOf(b *bookings.BookingRow) core.Range {
-	return core.Range{From: cmp.Or(b.ArrivedOn, b.Dates.From), To: cmp.Or(b.LeftOn, b.Dates.To)}
 }
 
 // isOnlyHeld reports whether a booking has no rent until it is confirmed. One that was entered late has its past nights.

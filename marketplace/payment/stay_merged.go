@@ -14,7 +14,7 @@ func (b *Booking) NightsUsed(guest core.ID) core.Range {
 	if !b.usesNights() {
 		return core.Range{}
 	}
-	return bookings.OwnNights(nightsOf(&b.BookingRow), guest, b.Left)
+	return bookings.OwnNights(bookings.StayDaysOfRow(&b.BookingRow, nil).Paid, guest, b.Left)
 }
 
 func (g *sharer) isIn(merge *core.ArrivalJoined) bool {

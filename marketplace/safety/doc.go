@@ -3,5 +3,5 @@
 // of the records gives away. DESIGN.md gives the reasons.
 //
 // Every query reads one [command.View], and returns only what its actor may know. Start with desk.go, then [Guards],
-// through which the store applies these rules.
+// through which the store applies these rules. kept_away.go begins with who is kept from a guest.
 package safety

@@ -14,6 +14,16 @@ import (
 	"settle.example/settle/marketplace/guests"
 )
 
+// Who is kept from a guest:
+//
+//   - A stop covers the person, their merged records and the other hosts at their address (stop_cover.go).
+//   - They are kept from each guest whom they are tied to: by a booking or match, or as lead or pastoral contact. They are
+//     also kept from anyone who shares that guest's booking. See [desk.listGuests].
+//   - They go on seeing the guest as she was at the stop, and hear about their own agreement and that it has ended. They
+//     see nothing else that is new. See [KeptAwayOrder.Hides].
+//   - Nothing new about her is sealed to them, and they cannot change her other plans (kept_away_drafts.go).
+//   - Every host, stopped or not, is kept from what her guest says in confidence. See [hostsKeptFrom].
+//
 // A stop lists the guests whom it protects, as a duty. A computer that cannot read stops, but has to apply one, is sent
 // an order: a note in the stop's thread that holds only IDs and does not show who can open it.
 

@@ -9,9 +9,8 @@ import (
 
 // KeptAwayRule is what one computer knows of who is kept from whom.
 //
-// Someone who is stopped is kept from each guest whom they have been tied to, and every host is kept from what their
-// guest says in confidence. [Guards.KeptAway] builds the rule from the stops. The store asks it whenever it seals an
-// entry or answers a query, so no feature needs a check of its own.
+// [Guards.KeptAway] builds it from the stops. The store asks it whenever it seals an entry (key_kept_away.go) or answers a
+// query (query_mask.go), so no feature needs a check of its own.
 type KeptAwayRule struct {
 	Orders map[core.ID][]KeptAwayOrder // by guest
 	Ended  map[core.ID]bool            // the stops that have been resumed

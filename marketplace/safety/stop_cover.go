@@ -18,7 +18,7 @@ type cover struct {
 	name                string    // the person's when it began, in case they are erased
 	rooms, homes        []core.ID
 	addresses, outcodes []string
-	hidden              []core.ID // the person, and the other hosts who live there
+	hidden              []core.ID // whom it is hidden from: the person, and the other hosts who live there
 
 	sparedHomes map[core.ID]core.Instant // when each was taken out
 	sparedHosts []core.ID

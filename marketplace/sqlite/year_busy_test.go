@@ -71,6 +71,7 @@ func TestBusyWeeks(t *testing.T) {
 		w.forgetGuests()
 		w.checkNarrowing()
 		w.loseALead()
+		w.checkNarrowing()
 		w.answerRentEmails()
 		checkMovesCostNothing(w.t, w.Rand, w.coordinator.store, w.clock, "RTP") // no always-on computer takes its calendars
 	})

@@ -7,6 +7,17 @@ import (
 	"settle.example/settle/marketplace/core"
 )
 
+// When a guest leaves early:
+//
+//   - The host is paid for each night before the day of leaving, and for none after it. [bookings.StayDaysOfRow] ends the
+//     paid nights there. Settle adds nothing for notice, which is a matter for the host's and guest's own agreement.
+//   - Those nights keep their payers: the trust pays for the nights that its terms cover, and the guest for the rest.
+//   - If one sharer leaves, the others divide the whole rent from that night (stay_share.go).
+//   - If finance already has the later nights, the next [List] takes them back as an adjustment.
+//   - The host sees the stay as it was booked until a lead has told her, because the guest may have left for their
+//     safety. See [Desk.WhoPaysBefore] and [Desk.HostRentToShow].
+//   - A guest who was to pay in advance is told of the difference, by this file.
+
 // advanceNote compares the rent of a guest who left early with what had fallen due. It is empty if they are the same.
 // Settle does not know what a guest has paid, or what notice they agreed, so it promises no refund. It points to the
 // lead, because the guest may have left for their safety.

@@ -63,9 +63,10 @@ var shorthands = []struct {
 	{callOf("instant"), "(($1 >> 16) / 1000)"},                          // the second of an entry's clock
 }
 
-// callOf matches a call whose argument is a parameter or a column.
+// callOf matches a call whose argument is a parameter or a column. It starts with the name, and not with a word boundary,
+// so that the search can skip ahead. Otherwise it costs each command several milliseconds.
 func callOf(name string) *regexp.Regexp {
-	return regexp.MustCompile(`\b` + name + `\((\?\d*|:\w+|[\w.]+)\)`)
+	return regexp.MustCompile(name + `\((\?\d*|:\w+|[\w.]+)\)`)
 }
 
 // Expand writes out the shorthands, and replaces names by their numbers: "{booking: accepted, confirmed}" becomes

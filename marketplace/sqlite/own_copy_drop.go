@@ -190,7 +190,7 @@ func (t *tx) loosen(ctx context.Context, ownLogs []int64) error {
 	clear(t.logs)
 	clear(t.received)
 	for _, table := range []string{"head", "fork", "taken", "came"} {
-		if err := t.exec(ctx, "DELETE FROM "+table+" WHERE device"+others, list(ownLogs)); err != nil {
+		if err := t.exec(ctx, "DELETE FROM "+table+" WHERE device"+others, params{"ownLogs": list(ownLogs)}); err != nil {
 			return err
 		}
 	}

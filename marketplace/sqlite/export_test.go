@@ -93,7 +93,8 @@ func RowsWritten(s *Store) (n int, err error) {
 // MisfitPlan returns the steps by which SQLite finds the bookings of one guest that may no longer fit.
 func MisfitPlan(ctx context.Context, s *Store) (steps []string, err error) {
 	err = s.readers.look(ctx, func(q querier) error {
-		steps, err = collect(ctx, q, "EXPLAIN QUERY PLAN "+misfitBookingsOfOne, []any{nil, "[]", 0, 0},
+		values := params{"guest": nil, "trusts": "[]", "isCoordinator": false, "now": 0, "today": 0}
+		steps, err = collect(ctx, q, "EXPLAIN QUERY PLAN SELECT b.id "+misfitBookingsOfOne, values.Args(),
 			func(step *string) []any { return []any{new(int), new(int), new(int), step} })
 		return err
 	})

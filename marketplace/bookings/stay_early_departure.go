@@ -1,9 +1,9 @@
 package bookings
 
 import (
-"slices"
+	"slices"
 
-"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/core"
 )
 
 // EarlyDeparture is a guest leaving before the booked day. It may be for their safety, so only a lead may announce it.

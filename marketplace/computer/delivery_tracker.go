@@ -1,9 +1,9 @@
 package computer
 
 import (
-"slices"
+	"slices"
 
-"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/core"
 )
 
 // Tracker judges how far changes have got towards people.

@@ -1,9 +1,9 @@
 package guests
 
 import (
-"strings"
+	"strings"
 
-"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/core"
 )
 
 // NameIn returns the first guest's name within sealed fields.

@@ -49,20 +49,24 @@ func (s Stubs) needNone(subject Subject) error {
 	return fmt.Errorf("%w, or World.AssumeNo for %s", errNeedsStore, subject)
 }
 
-func (s Stubs) Merges() (command.Merges, error)                { return command.Merges{}, s.needNone(Merges) }
-func (s Stubs) NoticesTo(core.ID) ([]*core.Entry, error)       { return nil, s.needNone(Notices) }
-func (s Stubs) Erasures(core.ID) ([]*core.Entry, error)        { return nil, s.needNone(Erasures) }
-func (s Stubs) WasErased(core.Ref) (bool, error)               { return false, s.needNone(Erasures) }
-func (s Stubs) UnsentRent(core.ID) (core.Date, error)          { return 0, s.needNone(UnsentRent) }
-func (s Stubs) RoomsIn(core.ID) ([]core.ID, error)             { return nil, s.needNone(RoomsInHomes) }
-func (s Stubs) HostsIn(core.ID) ([]core.ID, error)             { return nil, s.needNone(RoomsInHomes) }
+func (s Stubs) Merges() (command.Merges, error)          { return command.Merges{}, s.needNone(Merges) }
+func (s Stubs) NoticesTo(core.ID) ([]*core.Entry, error) { return nil, s.needNone(Notices) }
+func (s Stubs) Erasures(core.ID) ([]*core.Entry, error)  { return nil, s.needNone(Erasures) }
+func (s Stubs) WasErased(core.Ref) (bool, error)         { return false, s.needNone(Erasures) }
+func (s Stubs) UnsentRent(core.ID) (core.Date, error)    { return 0, s.needNone(UnsentRent) }
+func (s Stubs) RoomsIn(core.ID) ([]core.ID, error)       { return nil, s.needNone(RoomsInHomes) }
+
+func (s Stubs) HostsIn(core.ID) ([]core.ID, error) { return nil, s.needNone(RoomsInHomes) }
+
 func (s Stubs) MaybeTaken(_, _ core.ID) ([]core.Range, error)  { return nil, s.needNone(SharedBeds) }
 func (s Stubs) Lodgings(core.Range) ([]command.Lodging, error) { return nil, s.needNone(Lodgings) }
 func (s Stubs) Moved() ([]core.ID, error)                      { return nil, s.needNone(Moves) }
 func (s Stubs) StopsMayBeAhead() (bool, error)                 { return false, s.needNone(HeldEntries) }
 func (s Stubs) Ties([]core.ID) ([]command.Tie, error)          { return nil, s.needNone(Ties) }
 func (s Stubs) Awaits(core.Ref) (bool, error)                  { return false, s.needNone(HeldEntries) }
-func (s Stubs) IsUnreadable(core.Ref) (bool, error)            { return false, s.needNone(Unreadable) }
+
+func (s Stubs) IsUnreadable(core.Ref) (bool, error) { return false, s.needNone(Unreadable) }
+
 func (s Stubs) OpenNotes() (*command.OpenNotes, error) {
 	return &command.OpenNotes{}, s.needNone(Notes)
 }

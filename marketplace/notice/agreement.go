@@ -3,6 +3,7 @@ package notice
 import (
 	"cmp"
 	"context"
+
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/computer"
 	"settle.example/settle/marketplace/core"

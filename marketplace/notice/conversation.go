@@ -1,13 +1,13 @@
 package notice
 
 import (
-	"maps"
 	"cmp"
 	"context"
 	"fmt"
+	"maps"
 
-	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
 )
 
 // ConversationSource is the store.

@@ -1,13 +1,11 @@
 package notice
 
 import (
-
-
-"settle.example/settle/marketplace/command"
-"settle.example/settle/marketplace/computer"
-"settle.example/settle/marketplace/core"
-"settle.example/settle/marketplace/members"
-"settle.example/settle/marketplace/safety"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/computer"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/safety"
 )
 
 // Desk decides who is told what, from a store's plain rows. The who_ files have its rules.

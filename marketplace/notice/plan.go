@@ -1,12 +1,12 @@
 package notice
 
 import (
-"cmp"
-"slices"
+	"cmp"
+	"slices"
 
-"settle.example/settle/marketplace/core"
-"settle.example/settle/marketplace/notice/coming"
-"settle.example/settle/marketplace/volunteers/waiting"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/notice/coming"
+	"settle.example/settle/marketplace/volunteers/waiting"
 )
 
 // The plan_ files work out what a host or volunteer has agreed to do next. Package coming has the result, and its words.

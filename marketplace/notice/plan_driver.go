@@ -1,13 +1,13 @@
 package notice
 
 import (
-"cmp"
-"slices"
+	"cmp"
+	"slices"
 
-"settle.example/settle/marketplace/core"
-"settle.example/settle/marketplace/guests"
-"settle.example/settle/marketplace/notice/coming"
-"settle.example/settle/marketplace/volunteers"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
+	"settle.example/settle/marketplace/notice/coming"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 // pickupOf tells a host how her guest gets from the airport.

@@ -1,14 +1,14 @@
 package notice
 
 import (
-"slices"
+	"slices"
 
-"settle.example/settle/internal/written"
-"settle.example/settle/marketplace/core"
-"settle.example/settle/marketplace/guests"
-"settle.example/settle/marketplace/notice/coming"
-"settle.example/settle/marketplace/rooms"
-"settle.example/settle/marketplace/volunteers"
+	"settle.example/settle/internal/written"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
+	"settle.example/settle/marketplace/notice/coming"
+	"settle.example/settle/marketplace/rooms"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 // DescribePlan adds the texts that the user may read.

@@ -1,17 +1,15 @@
 package notice
 
 import (
-
-
-"settle.example/settle/marketplace/arrivals"
-"settle.example/settle/marketplace/bookings"
-"settle.example/settle/marketplace/command"
-"settle.example/settle/marketplace/computer"
-"settle.example/settle/marketplace/core"
-"settle.example/settle/marketplace/guests"
-"settle.example/settle/marketplace/notice/coming"
-"settle.example/settle/marketplace/payment"
-"settle.example/settle/marketplace/volunteers"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/computer"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
+	"settle.example/settle/marketplace/notice/coming"
+	"settle.example/settle/marketplace/payment"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 // Records is the store. An agreement is a booking or pairing. Entries are oldest first.

@@ -1,9 +1,7 @@
 package notice
 
 import (
-
-
-"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/core"
 )
 
 // GuestRow is the part of a guest's record that is not sealed.
@@ -106,11 +104,11 @@ type OffersPairing struct {
 
 // PickupRow is a request to a driver.
 type PickupRow struct {
-	Driver core.ID
-	HasLeft bool
-	State core.PairingState
+	Driver                     core.ID
+	HasLeft                    bool
+	State                      core.PairingState
 	Meeting, AskedAt, Deadline core.Instant
-	Stopped core.Instant // when either side called it off
+	Stopped                    core.Instant // when either side called it off
 }
 
 // ExpectedGuest is one guest of an agreement.

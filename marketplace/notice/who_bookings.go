@@ -1,12 +1,12 @@
 package notice
 
 import (
-"slices"
+	"slices"
 
-"settle.example/settle/marketplace/bookings"
-"settle.example/settle/marketplace/computer"
-"settle.example/settle/marketplace/core"
-"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/computer"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 )
 
 // bookingAgreements returns the bookings in a scope that a host may have to hear about.
@@ -135,7 +135,9 @@ func (d *Desk) mayNeedIntroduction(b *BookingRow) bool {
 func (b *BookingRow) isOfTrust() bool { return b.Host.IsZero() && b.Supply != core.SupplyHome }
 
 // lastStep returns when the booking reached its stored state.
-func (b *BookingRow) lastStep() core.Instant { return max(b.AskedAt, b.AcceptedAt, b.ConfirmedAt, b.EndedAt) }
+func (b *BookingRow) lastStep() core.Instant {
+	return max(b.AskedAt, b.AcceptedAt, b.ConfirmedAt, b.EndedAt)
+}
 
 // beganUnconfirmed reports whether a new stay began before its host heard the confirmation. An imported stay that was
 // already under way, or a guest's second booking of a room, is no news.

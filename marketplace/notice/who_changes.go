@@ -1,10 +1,10 @@
 package notice
 
 import (
-"cmp"
-"slices"
+	"cmp"
+	"slices"
 
-"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/core"
 )
 
 // addChanges adds the proposed changes that wait for the host, and those that have closed.

@@ -1,12 +1,12 @@
 package notice
 
 import (
-"slices"
+	"slices"
 
-"settle.example/settle/marketplace/bookings"
-"settle.example/settle/marketplace/core"
-"settle.example/settle/marketplace/notice/coming"
-"settle.example/settle/marketplace/payment"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/notice/coming"
+	"settle.example/settle/marketplace/payment"
 )
 
 // A host hears of an early departure only from a lead, who first checks that it is safe. Until then, her own pages show

@@ -1,12 +1,12 @@
 package notice
 
 import (
-"slices"
+	"slices"
 
-"settle.example/settle/marketplace/command"
-"settle.example/settle/marketplace/core"
-"settle.example/settle/marketplace/notice/coming"
-"settle.example/settle/marketplace/safety"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/notice/coming"
+	"settle.example/settle/marketplace/safety"
 )
 
 // Mailing is what a node needs to know before it writes anyone's emails.

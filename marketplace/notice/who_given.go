@@ -1,9 +1,9 @@
 package notice
 
 import (
-"slices"
+	"slices"
 
-"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/core"
 )
 
 // addGiven adds what the log says that each person has been told.

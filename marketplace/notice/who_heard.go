@@ -1,11 +1,11 @@
 package notice
 
 import (
-"cmp"
-"slices"
+	"cmp"
+	"slices"
 
-"settle.example/settle/marketplace/core"
-"settle.example/settle/marketplace/payment"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/payment"
 )
 
 // hearing is what someone last heard, and the clock of the entry that shows it.

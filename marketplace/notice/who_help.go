@@ -1,13 +1,13 @@
 package notice
 
 import (
-"strconv"
+	"strconv"
 
-"settle.example/settle/marketplace/computer"
-"settle.example/settle/marketplace/core"
-"settle.example/settle/marketplace/guests"
-"settle.example/settle/marketplace/volunteers/match"
-"settle.example/settle/marketplace/volunteers/waiting"
+	"settle.example/settle/marketplace/computer"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
+	"settle.example/settle/marketplace/volunteers/match"
+	"settle.example/settle/marketplace/volunteers/waiting"
 )
 
 // helpAgreements returns the pairings in a scope that a volunteer may have to hear about.

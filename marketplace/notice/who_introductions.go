@@ -1,16 +1,16 @@
 package notice
 
 import (
-"cmp"
-"slices"
+	"cmp"
+	"slices"
 
-"settle.example/settle/internal/written"
-"settle.example/settle/marketplace/arrivals"
-"settle.example/settle/marketplace/command"
-"settle.example/settle/marketplace/core"
-"settle.example/settle/marketplace/guests"
-"settle.example/settle/marketplace/notice/coming"
-"settle.example/settle/marketplace/safety"
+	"settle.example/settle/internal/written"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
+	"settle.example/settle/marketplace/notice/coming"
+	"settle.example/settle/marketplace/safety"
 )
 
 // hasLeftThem reports whether a guest lived with this host or volunteer, who hears no more of her.

@@ -1,12 +1,12 @@
 package notice
 
 import (
-"cmp"
-"slices"
+	"cmp"
+	"slices"
 
-"settle.example/settle/marketplace/amend/leaver"
-"settle.example/settle/marketplace/core"
-"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/amend/leaver"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 )
 
 // LeadChoice is who could be the lead that a host or volunteer deals with.

@@ -1,13 +1,13 @@
 package notice
 
 import (
-"cmp"
-"slices"
+	"cmp"
+	"slices"
 
-"settle.example/settle/marketplace/command"
-"settle.example/settle/marketplace/core"
-"settle.example/settle/marketplace/guests"
-"settle.example/settle/marketplace/volunteers"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 // Most edits of a record are about something else, so a new number or name is found by comparing its entries.
@@ -118,7 +118,9 @@ func (d *Desk) NewsEnds(agreement, guest core.ID) core.Instant {
 }
 
 // HasNewsEnded reports whether that time has come.
-func (d *Desk) HasNewsEnded(agreement, guest core.ID) bool { return d.NewsEnds(agreement, guest) <= d.Now }
+func (d *Desk) HasNewsEnded(agreement, guest core.ID) bool {
+	return d.NewsEnds(agreement, guest) <= d.Now
+}
 
 // NewNumber is a host's or volunteer's phone number that their guest has yet to be given.
 type NewNumber struct {

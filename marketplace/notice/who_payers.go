@@ -1,11 +1,11 @@
 package notice
 
 import (
-"maps"
-"slices"
-"strings"
+	"maps"
+	"slices"
+	"strings"
 
-"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/core"
 )
 
 // newPayers returns the stays whose payer has changed recently, and after the host agreed, with the time of the change.

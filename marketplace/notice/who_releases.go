@@ -1,11 +1,11 @@
 package notice
 
 import (
-"crypto/sha256"
-"slices"
+	"crypto/sha256"
+	"slices"
 
-"settle.example/settle/marketplace/core"
-"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/members"
 )
 
 // A Release lets a node email one agreement's details to one address. It is a [core.ContactShared] whose About is the

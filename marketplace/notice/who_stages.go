@@ -1,9 +1,9 @@
 package notice
 
 import (
-"slices"
+	"slices"
 
-"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/core"
 )
 
 // A stage is what a state means to the host or volunteer. [VerdictOf] decides it, from the circumstances found here.

@@ -7,8 +7,8 @@ import (
 
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
-	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/nights"
+	"settle.example/settle/marketplace/rooms"
 )
 
 // HostRent returns what trusts owe a host, or the host of a room. The host and her leads see all of it, and other leads

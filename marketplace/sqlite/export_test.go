@@ -13,12 +13,12 @@ import (
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/notice"
 	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite/db"
 	"settle.example/settle/marketplace/volunteers"
 	"settle.example/settle/sync/identity"
 	"settle.example/settle/sync/oplog"
-	"settle.example/settle/marketplace/notice"
 )
 
 // Rules is the version of the folds and projections.

@@ -145,7 +145,6 @@ func (a *asking) arrivalNames(ctx context.Context, arrival core.ID) (name, alias
 	return guests.NameIn(fields), alias, err
 }
 
-
 // arrivalsNamed returns the arrivals that the user can read whose name, reference, sealed staff group, phone number or
 // email address matches a search. They are decrypted and compared in memory.
 func (a *asking) arrivalsNamed(ctx context.Context, text string) ([]core.ID, error) {

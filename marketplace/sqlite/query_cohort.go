@@ -2,6 +2,7 @@ package sqlite
 
 import (
 	"context"
+
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/bookings/cohort"
 	"settle.example/settle/marketplace/core"

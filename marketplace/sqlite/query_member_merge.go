@@ -20,7 +20,6 @@ func (a *asking) withDuplicates(ctx context.Context, person core.ID) (string, er
 	return list(append(merges.Duplicates(person), person)), err
 }
 
-
 // duplicatesOf names the records that were merged into a member's.
 func (a *asking) duplicatesOf(ctx context.Context, merges command.Merges, kept core.ID) (all []members.DuplicateRecord, _ error) {
 	for _, id := range merges.Duplicates(kept) {

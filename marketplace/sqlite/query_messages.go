@@ -2,6 +2,7 @@ package sqlite
 
 import (
 	"context"
+
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/notice"

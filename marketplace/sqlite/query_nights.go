@@ -102,7 +102,6 @@ func (s *Store) HostYears(ctx context.Context, person core.ID) ([]nights.HostYea
 	return years, err
 }
 
-
 // hostedBy selects the homes or rooms of the person in ?1, including those that leads manage for them.
 const hostedBy = "host = ?1 OR owner = ?1 AND host IS NULL"
 

@@ -102,7 +102,6 @@ func (a *asking) stayNews(ctx context.Context) (*probable.News, error) {
 	}, err
 }
 
-
 // readClosedGuests reads the people whom journeysUnderWay leaves out, although they may be in their room or have sent an email.
 func (a *asking) readClosedGuests(ctx context.Context, rows *today.Rows) (err error) {
 	upgraded, err := a.upgradedFor(ctx, settingHappenedFrom)

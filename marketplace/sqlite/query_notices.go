@@ -1,17 +1,17 @@
 package sqlite
 
 import (
+	"context"
 	"encoding/hex"
-"context"
-"slices"
+	"slices"
 
-"settle.example/settle/marketplace/arrivals"
-"settle.example/settle/marketplace/core"
-"settle.example/settle/marketplace/notice"
-"settle.example/settle/marketplace/notice/coming"
-"settle.example/settle/marketplace/privacy/visibility"
-"settle.example/settle/marketplace/safety"
+	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/notice"
+	"settle.example/settle/marketplace/notice/coming"
+	"settle.example/settle/marketplace/privacy/visibility"
+	"settle.example/settle/marketplace/safety"
 )
 
 // Notices returns the desk that decides who is told what. Its rows are in the lookups_notice files.

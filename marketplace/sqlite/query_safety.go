@@ -2,11 +2,12 @@ package sqlite
 
 import (
 	"context"
+	"slices"
+
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/volunteers"
-	"slices"
 )
 
 func (a *asking) roomClearance(ctx context.Context, r command.RoomPlace) (command.Clearance, error) {

@@ -2,6 +2,7 @@ package sqlite
 
 import (
 	"context"
+
 	"settle.example/settle/marketplace/today"
 )
 

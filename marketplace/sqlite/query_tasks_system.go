@@ -2,13 +2,14 @@ package sqlite
 
 import (
 	"context"
+	"slices"
+	"strings"
+
 	"settle.example/settle/marketplace/computer"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/today"
 	"settle.example/settle/sync/oplog"
-	"slices"
-	"strings"
 )
 
 // readComputer reads what this device has observed about itself and its peers.

@@ -2,12 +2,13 @@ package today
 
 import (
 	"fmt"
+	"slices"
+	"strings"
+
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/notice/coming"
 	"settle.example/settle/marketplace/volunteers"
-	"slices"
-	"strings"
 )
 
 const (

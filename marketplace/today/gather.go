@@ -1,21 +1,21 @@
 package today
 
 import (
-"slices"
+	"slices"
 
-"settle.example/settle/marketplace/amend/leaver"
-"settle.example/settle/marketplace/arrivals"
-"settle.example/settle/marketplace/bookings"
-"settle.example/settle/marketplace/command"
-"settle.example/settle/marketplace/computer"
-"settle.example/settle/marketplace/core"
-"settle.example/settle/marketplace/diary"
-"settle.example/settle/marketplace/notice"
-"settle.example/settle/marketplace/privacy/accesslog"
-"settle.example/settle/marketplace/privacy/visibility"
-"settle.example/settle/marketplace/progress/recorded"
-"settle.example/settle/marketplace/safety"
-"settle.example/settle/marketplace/volunteers"
+	"settle.example/settle/marketplace/amend/leaver"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
+	"settle.example/settle/marketplace/command"
+	"settle.example/settle/marketplace/computer"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/diary"
+	"settle.example/settle/marketplace/notice"
+	"settle.example/settle/marketplace/privacy/accesslog"
+	"settle.example/settle/marketplace/privacy/visibility"
+	"settle.example/settle/marketplace/progress/recorded"
+	"settle.example/settle/marketplace/safety"
+	"settle.example/settle/marketplace/volunteers"
 )
 
 // Records is the store, for [Gather].

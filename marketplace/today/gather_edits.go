@@ -1,12 +1,12 @@
 package today
 
 import (
-"slices"
-"strings"
+	"slices"
+	"strings"
 
-"settle.example/settle/internal/written"
-"settle.example/settle/marketplace/core"
-"settle.example/settle/marketplace/privacy/visibility"
+	"settle.example/settle/internal/written"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/privacy/visibility"
 )
 
 // addLostNeeds says what each of the user's replaced changes had, and the guest's record now lacks. It then puts the

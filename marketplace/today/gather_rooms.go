@@ -1,17 +1,17 @@
 package today
 
 import (
-"maps"
-"slices"
+	"maps"
+	"slices"
 
-"settle.example/settle/marketplace/bookings/probable"
-"settle.example/settle/marketplace/core"
-"settle.example/settle/marketplace/imports"
-"settle.example/settle/marketplace/members"
-"settle.example/settle/marketplace/privacy/giveaway"
-"settle.example/settle/marketplace/privacy/visibility"
-"settle.example/settle/marketplace/rooms"
-"settle.example/settle/marketplace/volunteers/match"
+	"settle.example/settle/marketplace/bookings/probable"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/imports"
+	"settle.example/settle/marketplace/members"
+	"settle.example/settle/marketplace/privacy/giveaway"
+	"settle.example/settle/marketplace/privacy/visibility"
+	"settle.example/settle/marketplace/rooms"
+	"settle.example/settle/marketplace/volunteers/match"
 )
 
 // MaybeUncounted is a booking under which a guest may have slept.

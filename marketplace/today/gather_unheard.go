@@ -1,12 +1,12 @@
 package today
 
 import (
-"cmp"
-"slices"
+	"cmp"
+	"slices"
 
-"settle.example/settle/marketplace/core"
-"settle.example/settle/marketplace/notice"
-"settle.example/settle/marketplace/safety"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/notice"
+	"settle.example/settle/marketplace/safety"
 )
 
 // These find what was said on this computer, and has not got as far as it must. A computer that is missing something

@@ -5,12 +5,12 @@ import (
 
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/notice"
 	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/region"
 	"settle.example/settle/marketplace/rentcap"
 	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/today"
-	"settle.example/settle/marketplace/notice"
 )
 
 func TestAListingThatNeedsAttention(t *testing.T) {

@@ -365,7 +365,6 @@ type UnheardStop struct {
 	Leads   []core.ID
 }
 
-
 // OverviewOptions adapts an overview to a page that only shows some of it.
 type OverviewOptions struct {
 	Everyone bool    // list every journey, because the store has chosen them

@@ -32,7 +32,7 @@ func History(tb TB, o HistoryOptions) *World {
 	}
 	o.Options.Now = Start.AddDate(0, 0, -o.Days)
 	w := NewWorldWith(tb, o.Options)
-	w.AssumeNo(Departures) // so a room may be asked for before its host has heard that it is free
+	w.AssumeNo(leftToBusyWeeks...)
 	h := &history{World: w, random: rand.New(rand.NewPCG(o.Seed, 7)), due: map[core.Date][]func(){}}
 	h.people(o.Rooms)
 	last := core.DateOf(Start)

@@ -10,6 +10,12 @@ import (
 // uses it checks no rule that depends on them.
 func (w *World) AssumeNo(subjects ...Subject) { w.assumed = append(w.assumed, subjects...) }
 
+// leftToBusyWeeks is what the random histories and years here assume away. So a room may be asked for before its host has
+// heard that it is free, for example. The busy weeks try those rules on real stores.
+var leftToBusyWeeks = []Subject{
+	Departures, Ties, HostsAway, SharedBeds, Lodgings, OtherLandings, Notes, Notices, Messages, UnsentRent, KeptRecords, Erasures,
+}
+
 // arisesFrom has the facts without which a subject is certainly empty.
 var arisesFrom = map[Subject][]core.Fact{
 	HeldEntries: nil, // these computers share one clock, and each person's keys are on all of theirs

@@ -162,7 +162,7 @@ func play(o YearOptions) (broken *brokenPromise) {
 	} else {
 		y.World = NewWorldWith(halting{}, Options{Now: start})
 	}
-	y.AssumeNo(Departures, Ties) // the busy weeks try these on real stores
+	y.AssumeNo(leftToBusyWeeks...)
 	y.sharing, y.corrections, y.keysGranted = o.Sharing, o.Corrections, true
 	y.begin()
 	y.safety = o.Safety

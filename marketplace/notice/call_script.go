@@ -134,7 +134,7 @@ func (n *Notice) addStay(s *Script) {
 	}
 	rows := n.rows()
 	comesFromLanding := n.Lands.Date() >= n.Dates.From-1 // an earlier one would read as a second arrival date
-	if n.isExpected() && (comesFromLanding || !n.Moved.IsZero()) {
+	if n.expectsGuest() && (comesFromLanding || !n.Moved.IsZero()) {
 		rows.Arrives.Note = n.besideArrival(n.Dates.From)
 	}
 	if n.Stage == Asked { // when finance gets it can wait until they have accepted

@@ -235,10 +235,10 @@ func (n *Notice) tellThem() string {
 			lines = append(lines, "Going to: "+cmp.Or(n.Going, "not booked in Settle"), n.whereTheAddressIs())
 		}
 	}
-	if !n.Room.IsZero() && n.isExpected() && !n.Lands.IsZero() && n.Moved.IsZero() {
+	if !n.Room.IsZero() && n.expectsGuest() && !n.Lands.IsZero() && n.Moved.IsZero() {
 		lines = append(lines, n.landingLabel()+": "+n.landing())
 	}
-	if start := n.Arrives; !start.IsZero() && n.Key.Kind != kindTerms && n.isExpected() {
+	if start := n.Arrives; !start.IsZero() && n.Key.Kind != kindTerms && n.expectsGuest() {
 		lines = append(lines, "Your colleague’s arrival date is "+start.Long())
 	}
 	if n.Pays != "" && n.change == (Change{}) && !n.withholdsTerms() {

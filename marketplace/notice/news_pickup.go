@@ -27,7 +27,7 @@ func (a *Agreement) knowsOldFlight() bool {
 }
 
 func (a *Agreement) isOpenPickup() bool {
-	return a.Help == core.OfferPickup && a.isExpected() && !a.Lands.IsZero()
+	return a.Help == core.OfferPickup && a.expectsGuest() && !a.Lands.IsZero()
 }
 
 // endsMovedPickup reports whether a driver who is stood down may have another day in their diary than the one requested.

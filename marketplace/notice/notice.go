@@ -120,8 +120,8 @@ func (a *Agreement) starts() core.Instant {
 	return min(expected, cmp.Or(core.LandedBy(a.Lands), expected))
 }
 
-// isExpected reports whether they have been asked about a guest, or are waiting for one.
-func (a *Agreement) isExpected() bool { return a.Stage == Asked || a.Stage == Confirmed }
+// expectsGuest reports whether they have been asked about a guest, or are waiting for one.
+func (a *Agreement) expectsGuest() bool { return a.Stage == Asked || a.Stage == Confirmed }
 
 // goesAhead reports whether it is confirmed, or the guest has moved in.
 func (a *Agreement) goesAhead() bool { return a.Stage == Confirmed || a.Staying }

@@ -13,8 +13,10 @@ import (
 //   - A host who has accepted hears of it, unless the guest sleeps somewhere else first. The host of a shared booking hears
 //     of each guest's. One who has since agreed new dates for it in Settle needs no telling.
 //   - A driver who has accepted hears of it, and is asked whether they can still go.
-//   - A buddy or mentor only hears if the day changes: see [Agreement.startDiffers]. Any other volunteer is not told.
-//   - Someone who is stopped hears nothing: see [Desk.applyStop]. Nor does the host of a room that has none.
+//   - A volunteer whose help goes on, such as a buddy or mentor, only hears if the day changes: see
+//     [Agreement.startDiffers]. Anyone else who helps once ([core.OfferKind.OneOff]) is not told.
+//   - Someone who is stopped hears nothing: see [Desk.applyStop]. A room without a host has nobody to tell.
+//   - Settle cannot tell a taxi firm or a named colleague, so Home asks the lead to (today/gaps.go).
 //
 // This file decides whose landing counts, and leaves it in Agreement.Lands and Moved. [news.addMovedLanding] turns that
 // into a notice. A lead must phone if it cannot be emailed or comes at short notice: see [Notice.reasonToCall].

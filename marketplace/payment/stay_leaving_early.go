@@ -13,7 +13,8 @@ import (
 //     paid nights there. Settle adds nothing for notice, which is a matter for the host's and guest's own agreement.
 //   - Those nights keep their payers: the trust pays for the nights that its terms cover, and the guest for the rest.
 //   - If one sharer leaves, the others divide the whole rent from that night (stay_share.go).
-//   - If finance already has the later nights, the next [List] takes them back as an adjustment.
+//   - If finance already has the later nights, the next [List] takes them back as an adjustment: see
+//     [account.difference].
 //   - The host sees the stay as it was booked until a lead has told her, because the guest may have left for their
 //     safety. See [Desk.WhoPaysBefore] and [Desk.HostRentToShow].
 //   - A guest who was to pay in advance is told of the difference, by this file.

@@ -16,11 +16,14 @@ import (
 
 // Who is kept from a guest:
 //
-//   - A stop covers the person, their merged records and the other hosts at their address (stop_cover.go).
-//   - They are kept from each guest whom they are tied to: by a booking or match, or as lead or pastoral contact. They are
-//     also kept from anyone who shares that guest's booking. See [desk.listGuests].
-//   - They go on seeing the guest as she was at the stop, and hear about their own agreement and that it has ended. They
-//     see nothing else that is new. See [KeptAwayOrder.Hides].
+//   - Someone who is stopped cannot host or help anyone. Nor can someone who is not approved, where the trust requires
+//     approval (clearance.go).
+//   - A stop covers the person, their merged records, and the rooms of any other host at their address (stop_cover.go).
+//     It does not stop such a host from volunteering.
+//   - It protects each guest who is booked into one of those rooms, or is tied to the person by a match or as their lead
+//     or pastoral contact. It also protects anyone who shares that guest's booking. See [desk.listGuests].
+//   - The person and those hosts go on seeing the guest as she was at the stop. They hear about their own agreement and
+//     that it has ended, but see nothing else that is new. See [KeptAwayOrder.Hides].
 //   - Nothing new about her is sealed to them, and they cannot change her other plans (kept_away_drafts.go).
 //   - Every host, stopped or not, is kept from what her guest says in confidence. See [hostsKeptFrom].
 //

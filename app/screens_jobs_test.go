@@ -170,7 +170,7 @@ func TestTheGuestsPageStartsWithHerStay(t *testing.T) {
 	h.world.Do(h.cora, safety.StopPlacements{Subject: h.first})
 	uitest.Wants(t, page(h.lea), "needs another room")
 	uitest.Lacks(t, page(h.lea), "Test Lane", "Staying with")
-	h.world.Do(h.lea, arrivals.Arrange{Arrival: h.guest, Gap: core.GapBed, Nights: core.Range{From: tonight, To: tonight + 3}, Address: "Mill Hotel"})
+	h.world.Do(h.lea, arrivals.Arrange{Arrival: h.guest, Gap: core.GapBed, Nights: core.Range{From: tonight, To: tonight + 3}, Place: guests.OtherPlace{Address: "Mill Hotel"}})
 	uitest.Wants(t, page(h.lea), "Staying in a bed arranged outside Settle", "Sunday 15 March")
 	expect.Equal(t, hasChange(), false)
 	uitest.Lacks(t, page(h.hana), "Mill Hotel", "outside Settle")

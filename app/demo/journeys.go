@@ -6,6 +6,7 @@ import (
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 )
 
 // leadPhones is the number that each lead gives to guests.
@@ -55,7 +56,7 @@ func (s *stage) welcomeCall(name string, c cohort) command.Command {
 		if name == "Harpreet Sandhu" {
 			home = core.NextHome{State: core.HomeLooking, Guarantor: core.GuarantorAsked, Org: c.org}
 			hotel := core.Range{From: s.date(c.day), To: s.date(-1)}
-			all = append(all, arrivals.Arrange{Arrival: id, Gap: core.GapBed, Nights: hotel, Address: "Example Hotel, Guildford"})
+			all = append(all, arrivals.Arrange{Arrival: id, Gap: core.GapBed, Nights: hotel, Place: guests.OtherPlace{Address: "Example Hotel, Guildford"}})
 		}
 		all = append(all, arrivals.PlanNextHome{Arrival: id, Home: home})
 	}

@@ -81,7 +81,7 @@ func arrangeForm(desk Desk, c arrivals.Arrange) ActForm {
 			if c.Nights, ok = read(); !ok {
 				return nil
 			}
-			c.Address = address.Text()
+			c.Place.Address = address.Text()
 			return c
 		},
 	}

@@ -35,7 +35,8 @@ const (
 
 // floors are the packages of the basic rules. Each imports only earlier ones.
 var floors = []string{
-	"core", "command", "members", "rooms", "guests", "volunteers", "bookings", "nights", "arrivals", "amend", "imports", "duty", "query",
+	"core", "command", "members", "rooms", "guests", "privacy/neverkept", "volunteers", "bookings", "nights", "arrivals", "amend",
+	"imports", "duty", "query",
 }
 
 func floorRules() (all []rule) {

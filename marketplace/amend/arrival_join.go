@@ -78,6 +78,11 @@ func (c SamePerson) Decide(v command.View) ([]core.Draft, error) {
 	if err := kept.compareTerms(v, gone, c.Choices); err != nil {
 		return nil, err
 	}
+	own, err := kept.adoptOwnColumns(v, gone, c.Choices)
+	if err != nil {
+		return nil, err
+	}
+	drafts = append(drafts, own...)
 	if gone.Closed {
 		return drafts, nil
 	}
@@ -146,6 +151,22 @@ func (t Twin) adoptPayer(v command.View, gone Twin, choices *MergeChoices) ([]co
 		return nil, err
 	}
 	return []core.Draft{{Fact: &core.GuestPayerSet{Org: t.Facts.Org, Arrival: t.ID, Payer: payer}}}, err
+}
+
+// adoptOwnColumns copies the other record's cells. If both have a value, the record that stays wins unless the user chooses.
+func (t Twin) adoptOwnColumns(v command.View, gone Twin, choices *MergeChoices) ([]core.Draft, error) {
+	ours, err := arrivals.OwnColumnsOf(v, t.ID)
+	if err != nil {
+		return nil, err
+	}
+	theirs, err := arrivals.OwnColumnsOf(v, gone.ID)
+	if err != nil || len(theirs) == 0 {
+		return nil, err
+	}
+	for i, cell := range theirs {
+		theirs[i].Text = choices.Text(cell.Heading, ours.Text(cell.Heading), cell.Text)
+	}
+	return arrivals.SetOwnColumns{Arrival: t.ID, Cells: theirs}.Decide(v)
 }
 
 // nameWords returns the words of the name, without case and accents.

@@ -15,7 +15,10 @@ type Arrange struct {
 	Gap     core.GapKind // GapBed, GapPickup or GapAstray
 	Nights  core.Range   // for a bed; either end defaults to that of the nights still wanted
 
-	Address string // of a bed, with any phone number. It is sealed to the arrival's leads; empty keeps the present one
+	// Place describes a bed, and is sealed to the arrival's leads. Whatever it leaves empty stays as it is.
+	Place guests.OtherPlace
+	// Replaces is the bed whose dates are being changed, if any.
+	Replaces core.Ref
 }
 
 // Decide implements [command.Command].
@@ -36,22 +39,75 @@ func (c Arrange) Decide(v command.View) ([]core.Draft, error) {
 	if err := rooms.CheckDates(days); err != nil {
 		return nil, err
 	}
-	fields, err := command.TidyAll(command.FieldText{Name: "address", Value: c.Address, MaxLen: core.MaxProse, Field: core.FieldAddress})
-	same := slices.IndexFunc(a.Arranged, func(x core.Arrangement) bool { return x.Gap == c.Gap && x.Days == days })
-	again := c.Gap == core.GapPickup && a.OutdatesTaxi()
-	if err != nil || same >= 0 && len(fields) == 0 && !again {
+
+	replaced, err := c.replaced(a, days)
+	if err != nil {
 		return nil, err
 	}
-	drafts, err := SealAnew(v, a, &core.ArrivalStep{Arrival: a.ID, Step: step, State: core.StepNotNeeded, Days: days}, fields)
-	for i, x := range a.Arranged {
-		if i == same || c.Gap == core.GapPickup && x.Gap == core.GapPickup { // a guest is only met once
-			drafts = append(drafts, core.Draft{Fact: &core.ArrivalStep{Arrival: a.ID, Undoes: x.Said}})
-		}
+	was, err := lastPlace(v, replaced)
+	if err != nil {
+		return nil, err
 	}
-	if err == nil && c.Gap == core.GapPickup {
+	place, err := checkPlace(c.Place.Over(was))
+	if err != nil {
+		return nil, err
+	}
+	hasSameDays := len(replaced) == 1 && replaced[0].Days == days
+	isForNewLanding := c.Gap == core.GapPickup && a.OutdatesTaxi()
+	if hasSameDays && place == was && !isForNewLanding {
+		return nil, nil
+	}
+
+	drafts, err := SealAnew(v, a, &core.ArrivalStep{Arrival: a.ID, Step: step, State: core.StepNotNeeded, Days: days}, place.Fields())
+	if err != nil {
+		return nil, err
+	}
+	for _, x := range replaced {
+		drafts = append(drafts, core.Draft{Fact: &core.ArrivalStep{Arrival: a.ID, Undoes: x.Said}})
+	}
+	if c.Gap == core.GapPickup {
 		drafts = append(drafts, core.Draft{Fact: &core.ArrivalStep{Arrival: a.ID, Step: core.TaxiForKey + a.Facts.LandingKey()}})
 	}
-	return drafts, err
+	return drafts, nil
+}
+
+// replaced returns the arrangements that give way to the new one. A guest is only met once.
+func (c Arrange) replaced(a *core.Arrival, days core.Range) ([]core.Arrangement, error) {
+	isNamed := func(x core.Arrangement) bool { return x.Said == c.Replaces }
+	if !c.Replaces.IsZero() && !slices.ContainsFunc(a.Arranged, isNamed) {
+		return nil, core.Errorf(core.Changed, "Someone has changed or removed this stay. Check the guest’s page and try again.")
+	}
+
+	var all []core.Arrangement
+	for _, x := range a.Arranged {
+		givesWay := isNamed(x) || x.Days == days || c.Gap == core.GapPickup
+		if x.Gap == c.Gap && givesWay {
+			all = append(all, x)
+		}
+	}
+	return all, nil
+}
+
+func lastPlace(v command.View, all []core.Arrangement) (guests.OtherPlace, error) {
+	if len(all) == 0 {
+		return guests.OtherPlace{}, nil
+	}
+	fields, err := v.Opened(all[len(all)-1].Said)
+	return guests.PlaceIn(fields), err
+}
+
+// maxNightPrice catches a missing decimal point.
+const maxNightPrice core.Pence = 1000_00
+
+func checkPlace(p guests.OtherPlace) (_ guests.OtherPlace, err error) {
+	if p.Night < 0 || p.Night > maxNightPrice {
+		return p, core.Errorf(core.Invalid, "Enter a price of up to %s a night.", maxNightPrice).On("price")
+	}
+	if p.Kind == "" && p.Night > 0 {
+		p.Kind = guests.Hotel
+	}
+	p.Address, err = command.Tidy("address", p.Address, core.MaxProse)
+	return p, err
 }
 
 // AddressesFor seals those addresses again, for the trust that the arrival is moving to.
@@ -60,22 +116,28 @@ func AddressesFor(v command.View, a *core.Arrival, org string) ([]core.Draft, er
 }
 
 func sealAddresses(v command.View, a *core.Arrival, org string, chosen func(core.Arrangement) bool) (drafts []core.Draft, _ error) {
-	addresses, err := a.ArrangedAddresses(v.Opened)
 	moved, today := *a, core.DateOf(v.Now())
 	moved.Facts.Org = org
 	for _, x := range a.Arranged {
-		if address := addresses[x.Said]; address != "" && x.Days.To >= today && chosen(x) {
+		if x.Days.To < today || !chosen(x) {
+			continue
+		}
+		fields, err := v.Opened(x.Said)
+		if err != nil {
+			return nil, err
+		}
+		if len(fields) > 0 {
 			again := &core.ArrivalStep{Arrival: a.ID, Step: core.GapSteps[x.Gap], State: core.StepNotNeeded, Days: x.Days}
-			drafts = append(drafts, journeyDraft(&moved, v.System(), today, again, map[core.Field]string{core.FieldAddress: address}),
+			drafts = append(drafts, journeyDraft(&moved, v.System(), today, again, fields),
 				core.Draft{Fact: &core.ArrivalStep{Arrival: a.ID, Undoes: x.Said}})
 		}
 	}
-	return drafts, err
+	return drafts, nil
 }
 
-// Undo implements [command.Undoable].
+// Undo implements [command.Undoable]. Removing a stay would not bring back the one that it replaced.
 func (c Arrange) Undo(r command.Receipt) (command.Command, bool) {
-	return Unarrange{Arrival: c.Arrival, Gap: c.Gap, Said: r.Refs[0]}, true
+	return Unarrange{Arrival: c.Arrival, Gap: c.Gap, Said: r.Refs[0]}, c.Replaces.IsZero()
 }
 
 // Unarrange undoes [Arrange].

@@ -10,7 +10,7 @@ import (
 
 // ArrangedWords is [core.Arrangement.Label] with the address, if there is one.
 func (d *ArrivalDetail) ArrangedWords(a core.Arrangement) string {
-	if address := d.Addresses[a.Said]; address != "" {
+	if address := d.PlaceOf(a.Said).Address; address != "" {
 		return a.Label() + " (" + address + ")"
 	}
 	if a.Gap == core.GapAstray && d.Airport == "" {
@@ -42,7 +42,7 @@ type ArrivalDetail struct {
 	MovingTo  string // the organisation of a move that is waiting for a coordinator's computer
 	MovedAway bool   // from the user's organisation
 
-	Addresses map[core.Ref]string // of the beds in Arranged, where they were entered and can be read
+	OtherStays []guests.OtherStay // the beds in Arranged
 }
 
 // ArrivalSeen is an arrival as a form loaded it.
@@ -62,4 +62,14 @@ func (d *ArrivalDetail) Seen() *ArrivalSeen {
 		},
 		Personal: p,
 	}
+}
+
+// PlaceOf describes one of the beds in Arranged, as far as that was entered and can be read.
+func (d *ArrivalDetail) PlaceOf(said core.Ref) guests.OtherPlace {
+	for _, stay := range d.OtherStays {
+		if stay.Said == said {
+			return stay.OtherPlace
+		}
+	}
+	return guests.OtherPlace{}
 }

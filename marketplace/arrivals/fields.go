@@ -22,7 +22,9 @@ var FieldLabels = map[core.Field]string{
 	core.FieldWomensRoom: "You can have a room for women", core.FieldMetBy: "Who will meet you", core.FieldMetByPhone: "Number to call at the airport",
 	core.FieldTaxiFare: "Who pays for the taxi", core.FieldLeavingReason: "Why you left the trust",
 	core.FieldVolunteerWish: "Your wish about a volunteer", fieldMessageWords: "What you wrote in your email", core.FieldAddress: "Address",
-	core.FieldBuddy: "Named as your buddy", core.FieldBuddyPhone: "Buddy’s number", core.FieldMentor: "Named as your mentor", core.FieldMentorPhone: "Mentor’s number",
+	guests.FieldPlaceKind: "Type of place", guests.FieldNightPrice: "Price", guests.FieldPlacePayer: "Who pays",
+	guests.FieldOwnColumns: "Your lead’s own records",
+	core.FieldBuddy:        "Named as your buddy", core.FieldBuddyPhone: "Buddy’s number", core.FieldMentor: "Named as your mentor", core.FieldMentorPhone: "Mentor’s number",
 }
 
 // DescribeField returns a sealed field about a newcomer as they would read it. The text is empty for a field that is about
@@ -53,6 +55,12 @@ func DescribeField(f core.Field, value string) (label, text string) {
 		} else {
 			text = "Followed up"
 		}
+	case guests.FieldPlaceKind:
+		text = guests.PlaceKind(text).Label()
+	case guests.FieldNightPrice:
+		text = guests.PlaceIn(map[core.Field]string{f: value}).Price()
+	case guests.FieldOwnColumns:
+		text = describeCells(guests.OwnColumnsIn(map[core.Field]string{f: value}))
 	case core.FieldTick:
 		text = describeTick(text)
 	default:
@@ -85,4 +93,12 @@ func describeTick(sealed string) string {
 	}
 	state := [...]string{core.StepOpen: "reopened on", core.StepDone: "done on", core.StepNotNeeded: "marked as not needed on", core.StepPlanned: "planned for"}
 	return title + ": " + state[t.State] + " " + t.On.Long()
+}
+
+func describeCells(cells guests.OwnColumns) string {
+	var lines []string
+	for _, cell := range cells {
+		lines = append(lines, cell.Heading+": "+cmp.Or(cell.Text, "(cleared)"))
+	}
+	return strings.Join(lines, "\n")
 }

@@ -111,4 +111,7 @@ type ImportedJourney struct {
 	OwnHome bool      // only for a new record, so that an old list cannot undo a lead's plans
 	InUK    bool      // see [core.Arrival.InUK]
 	Abroad  bool      // undoes InUK
+	Own     guests.OwnColumns
+
+	BeforeSettle bool // a tracker has them, so if their record is new and they have landed, what came before is not recorded
 }

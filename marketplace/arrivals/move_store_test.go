@@ -12,6 +12,7 @@ import (
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/nights"
 	"settle.example/settle/marketplace/notice"
 	"settle.example/settle/marketplace/sqlite/storetest"
@@ -55,10 +56,10 @@ func TestAPrivateAddressFollowsAGuestToANewTrust(t *testing.T) {
 	p := storetest.NewPlan(t)
 	ned := storetest.Invite(t, p.Founder, p.Clock, t.TempDir(), "Ned Lead", "RTP", core.RoleLead)
 	storetest.Exchange(t, p.Founder, ned)
-	p.Do(p.Lead, arrivals.Arrange{Arrival: p.Guest, Gap: core.GapBed, Address: "3 Quiet Close"})
+	p.Do(p.Lead, arrivals.Arrange{Arrival: p.Guest, Gap: core.GapBed, Place: guests.OtherPlace{Address: "3 Quiet Close"}})
 	p.Do(p.Founder, arrivals.MoveArrival{Arrival: p.Guest, Org: "RTP"})
 	storetest.Exchange(t, p.Founder, ned)
-	expect.Equal(t, slices.Collect(maps.Values(p.Page(ned).Addresses)), []string{"3 Quiet Close"})
+	expect.Equal(t, p.Page(ned).OtherStays[0].Address, "3 Quiet Close")
 }
 
 func TestADiscountIsProposedAgainAfterATakeOver(t *testing.T) {

@@ -63,7 +63,7 @@ var ownHomes = map[string]func(*storetest.Plan){
 	"a hotel for the same nights stays": func(p *storetest.Plan) {
 		stayFor(p, 10)
 		recordNextHome(p, core.HomeFound, p.Dates.To)
-		p.Do(p.Lead, arrivals.Arrange{Arrival: p.Guest, Gap: core.GapBed, Nights: core.Range{From: p.Dates.To}, Address: "Station Hotel"})
+		p.Do(p.Lead, arrivals.Arrange{Arrival: p.Guest, Gap: core.GapBed, Nights: core.Range{From: p.Dates.To}, Place: guests.OtherPlace{Address: "Station Hotel"}})
 		recordNextHome(p, core.HomeLooking, 0)
 		wantNeedsBed(p, 0, 0)
 	},

@@ -91,6 +91,8 @@ type GuestIndex interface {
 	BedsOf(guest core.ID) ([]PlannedBed, error)
 	// BookedUntil returns the last leaving date of a guest's confirmed bookings, or zero.
 	BookedUntil(records []core.ID) (core.Date, error)
+	// OwnColumns returns the entries that change a guest's cells in the lead's own columns, oldest first.
+	OwnColumns(guest core.ID) ([]*core.Entry, error)
 	// Lodgings returns each guest of each stay that took place, or is still confirmed, for any of the nights.
 	Lodgings(nights core.Range) ([]Lodging, error)
 	// LandingSince returns the open arrivals who land at or after an instant, by landing.

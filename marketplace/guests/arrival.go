@@ -54,6 +54,8 @@ type ArrivalRow struct {
 	JoinedTo  core.ID       // see [core.Arrival]
 	Personal  core.Personal // empty where this device cannot open it
 
+	Own OwnColumns // likewise
+
 	BedGap, PickupGap           command.Gap // the worst that shows now; Kind is zero where none does
 	BedArranged, PickupArranged bool        // outside Settle, for some of the nights or for the landing
 	OwnHome                     bool        // so they need no bed, and have no booking

@@ -211,6 +211,9 @@ func journeyCommands(v command.View, j *arrivals.ImportedJourney, a *core.Arriva
 	if !j.Start.IsZero() {
 		all = append(all, arrivals.TickStep{Arrival: a.ID, Step: core.DayStart, State: core.StepPlanned, On: j.Start})
 	}
+	if len(j.Own) > 0 {
+		all = append(all, arrivals.SetOwnColumns{Arrival: a.ID, Cells: j.Own})
+	}
 	return all, nil
 }
 

@@ -189,3 +189,7 @@ func (x memoryIndex) LeavesOut(entry core.Ref, person core.ID) (bool, error) {
 	reader := core.Actor{Person: person, Org: p.Org, Roles: p.Roles}
 	return !slices.ContainsFunc(seals, func(s core.Seal) bool { return x.isSealedFor(reader, s) }), nil
 }
+
+func (x memoryIndex) OwnColumns(guest core.ID) ([]*core.Entry, error) {
+	return slices.DeleteFunc(slices.Clone(x.r.entries[guest]), func(e *core.Entry) bool { return !guests.IsOwnColumns(e) }), nil
+}

@@ -31,7 +31,7 @@ func (p *Pack) beds() (all []bed, current int) {
 		all = append(all, bed{nights, p.address(s), s})
 	}
 	for _, a := range elsewhere {
-		all = append(all, bed{nights: a.Days, address: p.Arrival.Addresses[a.Said]})
+		all = append(all, bed{nights: a.Days, address: p.Arrival.PlaceOf(a.Said).Address})
 	}
 	slices.SortStableFunc(all, func(a, b bed) int { return cmp.Compare(a.nights.From, b.nights.From) })
 	current = slices.IndexFunc(all, func(b bed) bool { return b.nights.To > p.Journey.Today })

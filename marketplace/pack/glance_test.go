@@ -8,6 +8,7 @@ import (
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/payment"
 )
 
@@ -51,7 +52,7 @@ func TestAHotelLeadsUntilTheMoveAndItsCostIsNotGuessed(t *testing.T) {
 	w := newWorld(t, lands)
 	w.included = core.IncludesBills
 	w.do(payment.SetDefault{Org: "RA2", From: core.DateOf(now), Terms: core.PaymentTerms{Payer: core.PayerGuest}})
-	w.do(arrivals.Arrange{Arrival: w.arrival, Gap: core.GapBed, Nights: core.Range{From: lands.Date(), To: lands.Date() + 3}, Address: "Invented Hotel"})
+	w.do(arrivals.Arrange{Arrival: w.arrival, Gap: core.GapBed, Nights: core.Range{From: lands.Date(), To: lands.Date() + 3}, Place: guests.OtherPlace{Address: "Invented Hotel"}})
 	w.confirmedBed(lands.Date() + 3)
 	card := w.firstCard("Invented Hotel", "Your next address", "£360", "your other nights")
 	expect.Lacks(t, card, "Elm Road")

@@ -12,6 +12,7 @@ import (
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/notice/reply"
 	"settle.example/settle/marketplace/pack"
@@ -115,7 +116,7 @@ func TestEachLinkInTheGuideLeadsToItsPart(t *testing.T) {
 	w := newGuide(t)
 	lands := landing(1, 12, 9).Date()
 	w.do(payment.SetDefault{Org: "RA2", From: core.DateOf(now), Terms: core.PaymentTerms{Payer: core.PayerGuest}})
-	w.do(arrivals.Arrange{Arrival: w.arrival, Gap: core.GapBed, Nights: core.Range{From: lands, To: lands + 3}, Address: "Invented Hotel"})
+	w.do(arrivals.Arrange{Arrival: w.arrival, Gap: core.GapBed, Nights: core.Range{From: lands, To: lands + 3}, Place: guests.OtherPlace{Address: "Invented Hotel"}})
 	w.confirmedBed(lands + 3)
 	page := w.webPage()
 	for anchor, heading := range map[string]string{"next-address": "You move on", "payments": "Your payments", "ask": "Ask us for"} {

@@ -49,7 +49,7 @@ func (p *Pack) lastDay() string {
 // isElsewhere reports whether a run is in a bed outside Settle that the pack has to describe.
 func (p *Pack) isElsewhere(run arrivals.Run) bool {
 	atHome := run.OwnHome || !p.flies() && !p.needsNextHome()
-	return run.Outside != nil && (!atHome || p.Arrival.Addresses[run.Outside.Said] != "")
+	return run.Outside != nil && (!atHome || p.Arrival.PlaceOf(run.Outside.Said).Address != "")
 }
 
 // hasNoHost reports whether the person lives in their own home, and has no other bed to come.

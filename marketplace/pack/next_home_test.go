@@ -9,6 +9,7 @@ import (
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 )
 
 func TestSomeoneWithTheirOwnHomeHasNoHost(t *testing.T) {
@@ -26,7 +27,7 @@ func TestSomeoneWithTheirOwnHomeHasNoHost(t *testing.T) {
 
 func TestAnArrangedBedIsNotAnOwnHome(t *testing.T) {
 	w := newWorld(t, landing(time.January, 12, 9))
-	w.do(arrivals.Arrange{Arrival: w.arrival, Gap: core.GapBed, Address: "2 Invented Road"})
+	w.do(arrivals.Arrange{Arrival: w.arrival, Gap: core.GapBed, Place: guests.OtherPlace{Address: "2 Invented Road"}})
 	w.do(arrivals.PlanNextHome{Arrival: w.arrival, Home: core.NextHome{State: core.HomeNotNeeded}})
 	p := w.pack()
 	expect.Equal(t, p.Journey.Readiness(nil, core.InstantOf(now))[arrivals.WantBed].Label, "Arranged")

@@ -41,7 +41,7 @@ func (p *Pack) otherChanges() string {
 	add(slices.ContainsFunc(p.stays, func(s stay) bool { return s.Fold.GuestsChanged.At > sent.Instant() }),
 		"who shares the room and its rent has changed")
 	add(step.Changed == "" && slices.ContainsFunc(p.Facts.History, func(e *core.Entry) bool {
-		return e.Clock > sent && p.Arrival.Addresses[e.Ref] != ""
+		return e.Clock > sent && p.Arrival.PlaceOf(e.Ref).Address != ""
 	}), "the address has changed")
 	if p.Journey.Today <= p.Arrival.At.Date() {
 		then := p.asOf(sent)

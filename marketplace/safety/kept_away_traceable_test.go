@@ -11,6 +11,7 @@ import (
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/markettest"
 	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/payment"
@@ -245,7 +246,7 @@ func TestTheHostOfAnArrangedBedIsPaidOnceItIsBooked(t *testing.T) {
 	_, err := w.lea.Do(t.Context(), request)
 	w.Do(w.lea, command.WayIn(err).Do)
 	expect.Len(t, must(w.lea.ArrivalDetail(t.Context(), w.ada)).Tasks, 0, "she has a bed")
-	w.Do(w.lea, arrivals.Arrange{Arrival: w.ada, Gap: core.GapBed, Nights: request.Dates, Address: "4 Invented Road"})
+	w.Do(w.lea, arrivals.Arrange{Arrival: w.ada, Gap: core.GapBed, Nights: request.Dates, Place: guests.OtherPlace{Address: "4 Invented Road"}})
 	expect.Equal(t, w.remindersToBook(w.lea), 1)
 	expect.Equal(t, w.remindersToBook(w.hana), 0)
 

@@ -11,6 +11,7 @@ import (
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/safety"
@@ -54,7 +55,7 @@ func TestALeadCanKeepTheNextBedOffAStoppedHostsDisk(t *testing.T) {
 	k.WantAll("the lead's tasks", k.Pages(k.Lead), bookings.TraceWarning)
 
 	const hotel = "Wey Lodge, 7 Sample Street"
-	k.Do(k.Lead, arrivals.Arrange{Arrival: k.Guest, Gap: core.GapBed, Nights: core.Range{From: core.DateOf(k.Clock.Time), To: k.Dates.To}, Address: hotel})
+	k.Do(k.Lead, arrivals.Arrange{Arrival: k.Guest, Gap: core.GapBed, Nights: core.Range{From: core.DateOf(k.Clock.Time), To: k.Dates.To}, Place: guests.OtherPlace{Address: hotel}})
 	k.WantAll("the lead's pages", k.Pages(k.Lead), hotel, "They do not need another room")
 	k.WantNone("her keys", openedByKeys(k, k.Hana), hotel)
 
@@ -102,7 +103,7 @@ func TestAStopFollowsAGuestIntoAMergedRecord(t *testing.T) {
 	k.StopHana()
 	k.Do(k.Lead, bookings.CancelBooking{Booking: k.WithHana, Side: core.SideGuest})
 	k.Do(k.Lead, arrivals.EditPersonal{Arrival: k.Guest, Edit: func(p *core.Personal) { p.Phone = storetest.ChangedPhone }})
-	k.Do(k.Lead, arrivals.Arrange{Arrival: k.Guest, Gap: core.GapBed, Address: "9 Refuge Row"})
+	k.Do(k.Lead, arrivals.Arrange{Arrival: k.Guest, Gap: core.GapBed, Place: guests.OtherPlace{Address: "9 Refuge Row"}})
 	first := k.Guest
 	k.Guest = k.Do(k.Lead, arrivals.RecordArrival{
 		Facts: core.ArrivalFacts{Group: "nurse", At: core.InstantOf(k.Clock.Time), Nights: 28}, Personal: core.Personal{Given: "Ada", Family: "Twice"},

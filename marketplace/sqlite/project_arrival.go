@@ -33,6 +33,9 @@ func projectArrival(ctx context.Context, t *tx, a *aggregate, arrival *core.Arri
 	if err := projectArrivalAccess(ctx, t, a, arrival, isNew); err != nil {
 		return err
 	}
+	if err := projectOwnColumns(ctx, t, a, isNew); err != nil {
+		return err
+	}
 	if arrival != nil && arrival.Resident {
 		arrival = nil
 	}

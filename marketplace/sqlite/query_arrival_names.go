@@ -145,25 +145,31 @@ func (a *asking) arrivalNames(ctx context.Context, arrival core.ID) (name, alias
 	return guests.NameIn(fields), alias, err
 }
 
-// arrivalsNamed returns the arrivals that the user can read whose name, reference, sealed staff group, phone number or
-// email address matches a search. They are decrypted and compared in memory.
+// arrivalsNamed returns the arrivals that the user can read whose name, reference, sealed staff group, phone number,
+// email address or own columns match a search. They are decrypted and compared in memory.
 func (a *asking) arrivalsNamed(ctx context.Context, text string) ([]core.ID, error) {
 	var readable where
 	if !a.me.Roles.Has(core.RoleCoordinator) {
 		readable.and("org IN list(?) OR pastoral = ?", list(a.affairs(ctx).Orgs), orNull(a.me.Person))
 	}
 	var ids, named []core.ID
-	var lasts []int64
-	if err := a.each(ctx, "SELECT id, last_entry FROM arrival"+readable.String(), readable.args, func(scan scanner) error {
+	var rows, lasts []int64
+	if err := a.each(ctx, "SELECT id, arrival, last_entry FROM arrival"+readable.String(), readable.args, func(scan scanner) error {
 		var id core.ID
-		var last int64
-		err := scan(&id, &last)
-		ids, lasts = append(ids, id), append(lasts, last)
+		var row, last int64
+		err := scan(&id, &row, &last)
+		ids = append(ids, id)
+		rows = append(rows, row)
+		lasts = append(lasts, last)
 		return err
 	}); err != nil {
 		return nil, err
 	}
 	opened, err := a.personalAll(ctx, lasts)
+	if err != nil {
+		return nil, err
+	}
+	own, err := a.ownColumns(ctx, rows)
 	if err != nil {
 		return nil, err
 	}
@@ -174,7 +180,7 @@ func (a *asking) arrivalsNamed(ctx context.Context, text string) ([]core.ID, err
 				return nil, err
 			}
 		}
-		if contact.Matches(fields[core.FieldPhone], fields[core.FieldEmail]) ||
+		if contact.Matches(fields[core.FieldPhone], fields[core.FieldEmail]) || own[rows[i]].Matches(text) ||
 			written.Holds(written.Fold(guests.NameIn(fields)+" "+fields[core.FieldReference]+" "+core.SealedGroup(fields)), text) {
 			named = append(named, ids[i])
 		}

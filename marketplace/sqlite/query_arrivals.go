@@ -212,8 +212,13 @@ func (a *asking) arrivals(ctx context.Context, found []int64) ([]guests.ArrivalR
 	if a.plans.stored, err = storedGaps(ctx, a, found); err != nil {
 		return nil, err
 	}
+	own, err := a.ownColumns(ctx, found)
+	if err != nil {
+		return nil, err
+	}
 	for i := range rows {
 		listed[i].fields = opened[i]
+		rows[i].Own = own[listed[i].row]
 		if err := a.fillArrival(ctx, &rows[i], listed[i]); err != nil {
 			return nil, err
 		}
@@ -374,7 +379,7 @@ func (a *asking) fillArrivalDetail(ctx context.Context, d *arrivals.ArrivalDetai
 	d.Given, d.Family, d.Email, d.Phone, d.Flight, d.Terminal, d.Note = p.Given, p.Family, p.Email, p.Phone, p.Flight, p.Terminal, p.Note
 	d.Arranged, d.Erased, d.Home = f.arrival.Arranged, f.arrival.Erased, f.arrival.NextHome()
 	a.fillMove(d, f.arrival)
-	if d.Addresses, err = f.arrival.ArrangedAddresses(a.open(ctx)); err != nil {
+	if d.OtherStays, err = guests.OtherStaysOf(f.arrival, a.open(ctx)); err != nil {
 		return err
 	}
 	var with where

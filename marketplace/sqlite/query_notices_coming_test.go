@@ -14,6 +14,7 @@ import (
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite"
@@ -255,6 +256,6 @@ func TestWhatIsComing(t *testing.T) {
 func TestADriverIsNotSentToARoomThatTheGuestNoLongerNeeds(t *testing.T) {
 	p := storetest.NewPlan(t)
 	expect.NotEqual(t, p.Lift().Destination, "")
-	p.Do(p.Lead, arrivals.Arrange{Arrival: p.Guest, Gap: core.GapBed, Address: "3 Quiet Close"})
+	p.Do(p.Lead, arrivals.Arrange{Arrival: p.Guest, Gap: core.GapBed, Place: guests.OtherPlace{Address: "3 Quiet Close"}})
 	expect.Contains(t, p.Lift().Destination, "ask the lead")
 }

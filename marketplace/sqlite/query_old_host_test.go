@@ -164,10 +164,10 @@ func (m *oldHost) leave() {
 	switch m.IntN(7) {
 	case 0:
 		forGood = false
-		saved = m.try(m.Founder, arrivals.Arrange{Arrival: m.Guest, Gap: core.GapBed, Nights: core.Range{From: from, To: from + 2}, Address: "Example Hotel"})
+		saved = m.try(m.Founder, arrivals.Arrange{Arrival: m.Guest, Gap: core.GapBed, Nights: core.Range{From: from, To: from + 2}, Place: guests.OtherPlace{Address: "Example Hotel"}})
 	case 1:
 		from = m.today()
-		saved = m.try(m.Founder, arrivals.Arrange{Arrival: m.Guest, Gap: core.GapBed, Address: "Example Hotel"})
+		saved = m.try(m.Founder, arrivals.Arrange{Arrival: m.Guest, Gap: core.GapBed, Place: guests.OtherPlace{Address: "Example Hotel"}})
 	case 2:
 		saved = m.try(m.Founder, arrivals.PlanNextHome{Arrival: m.Guest, Home: core.NextHome{State: core.HomeFound, From: from}})
 	case 3:

@@ -311,6 +311,13 @@ CREATE INDEX arrival_pastoral ON arrival (pastoral) WHERE pastoral IS NOT NULL;
 CREATE INDEX arrival_joined ON arrival (joined_to) WHERE joined_to IS NOT NULL;
 CREATE INDEX arrival_list ON arrival (at);
 
+-- The entries that change a guest's own columns. See guests.IsOwnColumns.
+CREATE TABLE own_columns (
+    arrival INTEGER NOT NULL,
+    entry   INTEGER NOT NULL,
+    PRIMARY KEY (arrival, entry)
+) STRICT, WITHOUT ROWID;
+
 -- The entries about arrivals that belong in the access log. See accesslog.IsAboutArrival.
 CREATE TABLE arrival_access (
     arrival INTEGER NOT NULL,

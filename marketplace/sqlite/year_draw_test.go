@@ -161,7 +161,10 @@ var guestDraws = []commandDraw{
 		return amend.EraseSubject{Subject: s.guestWho(func(g *weekGuest) bool { return g.Closed }).ID}
 	}),
 	draw(func(s *scene) arrivals.Arrange {
-		return arrivals.Arrange{Arrival: s.aGuest().ID, Gap: core.GapBed, Address: s.address()}
+		return arrivals.Arrange{Arrival: s.aGuest().ID, Gap: core.GapBed, Place: guests.OtherPlace{Address: s.address(), Night: 79_00}}
+	}),
+	draw(func(s *scene) arrivals.SetOwnColumns {
+		return arrivals.SetOwnColumns{Arrival: s.aGuest().ID, Cells: guests.OwnColumns{{Heading: "Ward", Text: s.words()}}}
 	}),
 	draw(func(s *scene) arrivals.Unarrange {
 		return arrivals.Unarrange{Arrival: s.guestWho(func(g *weekGuest) bool { return len(g.Arranged) > 0 }).ID, Gap: core.GapBed}

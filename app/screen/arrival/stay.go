@@ -179,7 +179,7 @@ func (s *screen) outsideStay(l *lodging, tag fyne.CanvasObject) []fyne.CanvasObj
 	remove := command.Way{Do: arrivals.Unarrange{Arrival: s.detail.Arrival, Gap: core.GapBed, Said: l.outside.Said}}
 	return []fyne.CanvasObject{
 		parts.Head(title, "", xwidget.NewButton(xwidget.Quiet, "Remove", s.follow(remove))),
-		parts.Sentences(parts.Fact{Label: "Address", Value: cmp.Or(s.detail.Addresses[l.outside.Said], "Not recorded"), Extra: tag}, s.leaves(l)),
+		parts.Sentences(parts.Fact{Label: "Address", Value: cmp.Or(s.detail.PlaceOf(l.outside.Said).Address, "Not recorded"), Extra: tag}, s.leaves(l)),
 	}
 }
 

@@ -2,6 +2,7 @@ package guestcmd
 
 import (
 	"cmp"
+	"errors"
 	"strings"
 
 	"settle.example/settle/app/settlectl/cli"
@@ -11,6 +12,7 @@ import (
 	"settle.example/settle/marketplace/caution"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/diary"
+	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/history"
 	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/sqlite"
@@ -30,28 +32,31 @@ type ArrivalCmd struct {
 	FamilyName *string `placeholder:"NAME" help:"Correct their family name."`
 	Email      *string `placeholder:"ADDRESS" help:"Correct their email address. Use \"\" to remove it."`
 	Phone      *string `placeholder:"NUMBER" help:"Correct their phone number. Use \"\" to remove it."`
+
+	Own []string `sep:"none" placeholder:"HEADING=TEXT" help:"Change one of your own columns, such as 'Ward=Elm'. Leave out the text to clear it. You can repeat this option."`
 }
 
 // arrivalDetailOut is an arrival's page.
 type arrivalDetailOut struct {
 	cli.WarningsOut
 	arrivalOut
-	Given     string           `json:"given_name,omitempty"`
-	Family    string           `json:"family_name,omitempty"`
-	Email     string           `json:"email,omitempty"`
-	Phone     string           `json:"phone,omitempty"`
-	Flight    string           `json:"flight,omitempty"`
-	Terminal  string           `json:"terminal,omitempty"`
-	Note      string           `json:"note,omitempty"`
-	Languages []string         `json:"languages"`
-	Bookings  []cli.BookingOut `json:"bookings"`
-	Pairings  []pairingOut     `json:"pairings"`
-	Arranged  []string         `json:"arranged,omitempty"` // outside Settle
-	Taxi      string           `json:"taxi,omitempty"`
-	TaxiPhone string           `json:"taxi_phone,omitempty"`
-	TaxiFare  string           `json:"taxi_fare,omitempty"`
-	Wish      string           `json:"volunteer_wish,omitempty"`
-	ToTravel  []string         `json:"needed_to_travel,omitempty"`
+	Given      string           `json:"given_name,omitempty"`
+	Family     string           `json:"family_name,omitempty"`
+	Email      string           `json:"email,omitempty"`
+	Phone      string           `json:"phone,omitempty"`
+	Flight     string           `json:"flight,omitempty"`
+	Terminal   string           `json:"terminal,omitempty"`
+	Note       string           `json:"note,omitempty"`
+	Languages  []string         `json:"languages"`
+	Bookings   []cli.BookingOut `json:"bookings"`
+	Pairings   []pairingOut     `json:"pairings"`
+	Arranged   []string         `json:"arranged,omitempty"` // outside Settle
+	OtherStays []otherStayOut   `json:"other_stays"`
+	Taxi       string           `json:"taxi,omitempty"`
+	TaxiPhone  string           `json:"taxi_phone,omitempty"`
+	TaxiFare   string           `json:"taxi_fare,omitempty"`
+	Wish       string           `json:"volunteer_wish,omitempty"`
+	ToTravel   []string         `json:"needed_to_travel,omitempty"`
 
 	MetBy       string           `json:"met_by,omitempty"`
 	MetByPhone  string           `json:"met_by_phone,omitempty"`
@@ -72,6 +77,10 @@ func (c *ArrivalCmd) Run(e *cli.Env) error {
 			return err
 		}
 	}
+	cells, err := c.cells()
+	if err != nil {
+		return err
+	}
 	return e.WithID(e.Arrival, c.Arrival, func(s *sqlite.Store, id core.ID) (err error) {
 		if c.SameAs != "" {
 			if id, err = mergeArrivals(e, s, id, c.SameAs); err != nil {
@@ -88,8 +97,25 @@ func (c *ArrivalCmd) Run(e *cli.Env) error {
 				return err
 			}
 		}
+		if len(cells) > 0 {
+			if _, err = e.Do(s, arrivals.SetOwnColumns{Arrival: id, Cells: cells}); err != nil {
+				return err
+			}
+		}
 		return showArrival(e, s, id)
 	})
+}
+
+func (c *ArrivalCmd) cells() (guests.OwnColumns, error) {
+	var cells guests.OwnColumns
+	for _, typed := range c.Own {
+		heading, text, found := strings.Cut(typed, "=")
+		if !found {
+			return nil, cli.UsageError{Err: errors.New("--own needs a heading and its text, such as 'Ward=Elm'")}
+		}
+		cells = append(cells, guests.Cell{Heading: heading, Text: text})
+	}
+	return cells, nil
 }
 
 func (c *ArrivalCmd) edit(p *core.Personal) {
@@ -150,6 +176,7 @@ func showArrival(e *cli.Env, s *sqlite.Store, id core.ID) error {
 	for _, a := range d.Arranged {
 		out.Arranged = append(out.Arranged, d.ArrangedWords(a))
 	}
+	out.OtherStays = otherStaysOut(d.OtherStays)
 	for i := range d.Bookings {
 		out.Bookings = append(out.Bookings, cli.BookingOutOf(&d.Bookings[i]))
 	}
@@ -167,6 +194,7 @@ func showArrival(e *cli.Env, s *sqlite.Store, id core.ID) error {
 			"Needs", strings.Join(d.Needs.Labels(), ", "), "Bed", bedWords(&d.ArrivalRow), "Email", d.Email, "Phone", d.Phone, "Other needs", d.Note,
 			"Taxi", d.Personal.TaxiWords(), "Met by", d.Personal.MeeterWords(), "Wish about a volunteer", out.Wish, "Room for women", out.WomensRoom,
 			"Named buddy", strings.TrimSpace(out.Buddy+" "+out.BuddyPhone), "Named mentor", strings.TrimSpace(out.Mentor+" "+out.MentorPhone))
+		showOwnColumns(p, d.Own)
 		for _, said := range out.Arranged {
 			p.Printf("%s.\n", said)
 		}
@@ -184,6 +212,7 @@ func showArrival(e *cli.Env, s *sqlite.Store, id core.ID) error {
 			p.Printf("\n")
 			cli.ShowBookings(p, d.Bookings)
 		}
+		showOtherStays(p, d.OtherStays)
 		if len(d.Pairings) > 0 {
 			p.Printf("\n")
 			showPairings(p, d.Pairings)

@@ -20,7 +20,7 @@ type ArrivalsCmd struct {
 	To         core.Date        `placeholder:"DATE" help:"Only show people who land before this date."`
 	WithoutBed bool             `help:"Only show people who do not have a bed."`
 	Closed     bool             `help:"Include closed arrivals."`
-	Text       string           `placeholder:"WORDS" help:"Only show people whose name or alias (the label shown instead of their name) contains these words, or who have this phone number or email address."`
+	Text       string           `placeholder:"WORDS" help:"Only show people whose name or alias (the label shown instead of their name) contains these words, who have them in one of your own columns, or who have this phone number or email address."`
 	Lead       string           `placeholder:"PERSON" help:"Only show people who have this recruitment lead. Use an ID from settlectl members."`
 	Manager    string           `placeholder:"WORDS" help:"Only show people whose manager's name contains these words."`
 	cli.Paging
@@ -29,6 +29,8 @@ type ArrivalsCmd struct {
 
 // arrivalOut is an arrival in a list.
 type arrivalOut struct {
+	Own map[string]string `json:"own,omitempty"` // by heading
+
 	Arrival  string     `json:"arrival"`
 	Name     string     `json:"name"`
 	Alias    string     `json:"alias"`
@@ -68,6 +70,7 @@ func arrivalRow(r *guests.ArrivalRow) arrivalOut {
 		Airport: r.Airport, Nights: r.Nights, Needs: cli.OrEmpty(r.Needs.Names()), Budget: r.Budget, Closed: r.Closed, Booking: cli.IDText(r.Booking),
 		Room: cli.IDText(r.BedRoom), Title: r.BedTitle, Ref: r.Ref, People: r.Needs.Heads(1), JoinedTo: cli.IDText(r.JoinedTo),
 	}
+	o.Own = ownColumnsOut(r.Own)
 	o.NoTime = core.MayLackTime(r.At)
 	if !r.Booking.IsZero() {
 		o.Bed = r.BedState.String()

@@ -10,6 +10,7 @@ import (
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/sqlite"
 )
@@ -20,8 +21,6 @@ type termsFlags struct {
 	To     string `enum:",host,trust" default:"" placeholder:"host|trust" help:"Whether the guest pays the host or the trust. If the guest pays the trust, the trust passes the rent on to the host."`
 	When   string `enum:",weekly,monthly,month-end,unset" default:"" placeholder:"WHEN" help:"When the guest pays: weekly (in advance), monthly (in advance) or month-end. Use “unset” to clear this setting."`
 }
-
-var payerCodes = []string{core.PayerUnset: "unset", core.PayerGuest: "guest", core.PayerTrust: "trust"}
 
 // apply returns the changed terms, and whether any flag was given.
 func (f termsFlags) apply(t core.PaymentTerms, payer string, until core.Date) (_ core.PaymentTerms, given bool, err error) {
@@ -34,7 +33,7 @@ func (f termsFlags) apply(t core.PaymentTerms, payer string, until core.Date) (_
 	case limited:
 		t.Payer, t.Nights, t.Until = core.PayerTrust, *cmp.Or(f.Nights, new(0)), until
 	case payer == "guest" || payer == "trust":
-		t.Payer, t.Nights, t.Until = core.Payer(slices.Index(payerCodes, payer)), 0, 0
+		t.Payer, t.Nights, t.Until = core.Payer(slices.Index(guests.PayerCodes, payer)), 0, 0
 	case payer != "":
 		t = core.PaymentTerms{}
 	}
@@ -56,7 +55,7 @@ type termsOut struct {
 }
 
 func termsOf(t core.PaymentTerms) termsOut {
-	out := termsOut{payerCodes[t.Payer], t.Nights, t.Until.String(), "host", payment.Frequencies[t.When].Code}
+	out := termsOut{guests.PayerCodes[t.Payer], t.Nights, t.Until.String(), "host", payment.Frequencies[t.When].Code}
 	if t.ViaTrust {
 		out.To = "trust"
 	}

@@ -141,6 +141,8 @@ func (x *export) readArrivals(ctx context.Context) error {
 		"lead", "lead_contact", "pastoral", "pastoral_contact", "manager", "manager_contact", "supervisor", "supervisor_contact", "first_day", "buddy",
 		"taxi", "taxi_phone", "volunteer_wish", "taxi_fare", "womens_room", "meeter", "meeter_phone", "route", "languages",
 		"named_buddy", "named_buddy_phone", "named_mentor", "named_mentor_phone")
+	ownHeadings := guests.OwnHeadings(rows)
+	table.extend(ownHeadings...)
 	past := &sheet{name: "past-arrivals.csv", rows: slices.Clone(table.rows)}
 	if x.sheets = append(x.sheets, table); x.All {
 		x.sheets = append(x.sheets, past)
@@ -180,6 +182,9 @@ func (x *export) readArrivals(ctx context.Context) error {
 			d.Personal.Taxi, d.Personal.TaxiPhone, d.Personal.Wish, d.Personal.TaxiFare, d.Personal.WomensRoom, d.Personal.MetBy, d.Personal.MetByPhone,
 			report.StringIf(d.Route != core.RouteUnknown, d.Route.Label()), strings.Join(d.Languages, ", "),
 			d.Personal.Buddy, d.Personal.BuddyPhone, d.Personal.Mentor, d.Personal.MentorPhone)...)
+		for _, heading := range ownHeadings {
+			table.extend(r.Own.Text(heading))
+		}
 		table.people = append(table.people, r.Arrival.String())
 		if waiting[r.Arrival] {
 			x.Closing = append(x.Closing, arrivals.CloseArrival{Arrival: r.Arrival, Reason: core.ReasonPlansChanged})

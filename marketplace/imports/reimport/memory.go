@@ -19,6 +19,9 @@ import (
 // Offers is [List.What] for offers of help.
 const Offers = "offer"
 
+// Tracker is [List.What] for a lead's tracker.
+const Tracker = "tracker"
+
 // List identifies a file well enough to recognise it, or a newer copy of it, on any computer.
 type List struct {
 	What         string

@@ -296,7 +296,7 @@ var noRow = map[string]string{
 		volunteers.AnswerPairing volunteers.TakeBackPairing volunteers.FinishPairing volunteers.ReopenPairing volunteers.StillGo
 		volunteers.KeepVolunteer volunteers.GivePhone match.AskInTurn match.StopSearch match.Advance waiting.Replace
 		matching.afterMatch`,
-	"it is a message, a note or a photo": `arrivals.RecordMessage arrivals.FollowUpMessage arrivals.RecordAnswers
+	"it is a message, a note or a photo": `arrivals.RecordMessage arrivals.FollowUpMessage arrivals.RecordAnswers arrivals.SetOwnColumns
 		safety.FollowUpHost safety.FollowUpGuest safety.MisfileAnswers arrivals.TickStep arrivals.RecordNoAnswer bookings.WriteLetter
 		members.SealLetter volunteers.LogContact volunteers.NoteWishToMove bookings.RecordUnanswered bookings.RecordNotices
 		rooms.AddPhoto waiting.Want waiting.Withdraw rooms.RemovePhoto reply.saveMessage members.EraseLetter diary.Add diary.MarkDone

@@ -14,6 +14,7 @@ import (
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/imports"
 	"settle.example/settle/marketplace/markettest"
 	"settle.example/settle/marketplace/members"
@@ -339,7 +340,7 @@ func (w *world) addGuest(s stage) core.ID {
 		w.do(lead, arrivals.Arrange{Arrival: guest, Gap: core.GapPickup})
 	}
 	if !s.isBed() {
-		w.do(lead, arrivals.Arrange{Arrival: guest, Gap: core.GapBed, Address: "Station Hotel"})
+		w.do(lead, arrivals.Arrange{Arrival: guest, Gap: core.GapBed, Place: guests.OtherPlace{Address: "Station Hotel"}})
 	}
 	return guest
 }

@@ -33,12 +33,13 @@ type grammar struct {
 
 		People    importcmd.PeopleCmd    `cmd:"" help:"Import hosts and volunteers from the responses to a sign-up form. Do this before you import their rooms and offers. For offer emails, this imports the rooms and offers too."`
 		Directory importcmd.DirectoryCmd `cmd:"" help:"Import services, groups and events from CSV or XLSX."`
+		Tracker   importcmd.TrackerCmd   `cmd:"" help:"Import your whole tracker from CSV or XLSX: guests, hosts, rooms, stays, hotels and your own columns."`
 		Stays     importcmd.StaysCmd     `cmd:"" help:"Import past, current and future stays from CSV or XLSX."`
 		Replies   importcmd.RepliesCmd   `cmd:"" help:"Import the answers that people sent by email, from saved emails, a CSV export or rows copied from your inbox."`
 		Undo      importcmd.UndoCmd      `cmd:"" help:"Undo an import on this computer. Records that have changed since then, or are in use, are kept."`
 		List      importcmd.ListCmd      `cmd:"" help:"List the imports that you can undo on this computer."`
 		Withdraw  importcmd.WithdrawCmd  `cmd:"" help:"Stop searching for beds and volunteers for the people that one import added, and withdraw the unanswered requests."`
-	} `cmd:"" group:"work" help:"Import people, rooms, arrivals, stays, offers or the directory from CSV or XLSX, or replies to emails."`
+	} `cmd:"" group:"work" help:"Import a tracker, people, rooms, arrivals, stays, offers or the directory from CSV or XLSX, or replies to emails."`
 	Appeal   guestcmd.AppealCmd   `cmd:"" group:"work" help:"Save a poster, web page or email that asks your staff for rooms and help."`
 	Support  guestcmd.SupportCmd  `cmd:"" name:"support-page" group:"work" help:"Save a web page from which any international colleague can ask for support."`
 	Rooms    staycmd.RoomsCmd     `cmd:"" group:"work" help:"List rooms."`

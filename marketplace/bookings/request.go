@@ -1,6 +1,8 @@
 package bookings
 
 import (
+	"slices"
+
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/rooms"
@@ -103,7 +105,11 @@ func (c RequestBooking) decide(v command.View, waived rooms.Findings) ([]core.Dr
 	if asked := &drafts[0].Fact.(*core.BookingRequested).Facts; asked.Week == p.facts.Week {
 		past, asked.Deadline = movedIn(r.ID, core.SubjectOf(v.Next(0)), over.From), command.AnswerBy(core.InstantOf(v.Now()), ahead.To)
 	}
-	return append(drafts, past), nil
+	shortened, err := p.takeOverImported(v, over)
+	if err != nil {
+		return nil, err
+	}
+	return slices.Concat(drafts, shortened, []core.Draft{past}), nil
 }
 
 // fill fills empty fields from the draft and returns the room.

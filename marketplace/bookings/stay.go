@@ -258,7 +258,11 @@ func (c NoteStay) DecideWithoutTerms(v command.View) ([]core.Draft, error) {
 	if !v.System().ActsFor(v.Actor(), p.facts.GuestOrg, today) {
 		delete(d.Private.Seal[0].Fields, core.FieldName) // only aliases: the leads read the names from the arrivals
 	}
-	return []core.Draft{d}, nil
+	shortened, err := p.takeOverImported(v, c.Nights)
+	if err != nil {
+		return nil, err
+	}
+	return append([]core.Draft{d}, shortened...), nil
 }
 
 // Undo implements [command.Undoable].
@@ -289,7 +293,7 @@ func (p *party) note(v command.View, r *core.Room, nights core.Range, week core.
 			return core.Draft{}, core.Errorf(core.NotFree, "The nights from %s have already been recorded for this guest.", both).On("dates")
 		}
 	}
-	if err := cmp.Or(CheckUnbooked(v, r, p.facts.People, nights), p.refuseImported(v, nights)); err != nil {
+	if err := CheckUnbooked(v, r, p.facts.People, nights); err != nil {
 		return core.Draft{}, err
 	}
 	d, err := p.draft(v, r, nights, text)

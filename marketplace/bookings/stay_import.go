@@ -155,14 +155,49 @@ func ImportedStays(all []command.Statement) (current []command.Statement) {
 	return current
 }
 
-// refuseImported stops nights that came from a list from being recorded a second time.
-func (p *party) refuseImported(v command.View, nights core.Range) error {
+// ImportedStayDraft seals the traces by which a list finds its stay again.
+func ImportedStayDraft(f *core.StayImported, traces string) core.Draft {
+	readers := []core.Audience{{Ring: core.RingLeads, Org: f.Org}, {Ring: core.RingRecovery, Org: f.Org}}
+	seal := core.Seal{Class: core.ClassB, To: readers, Fields: map[core.Field]string{core.FieldReference: traces}}
+	return core.Draft{Fact: f, Private: core.Private{Seal: []core.Seal{seal}}}
+}
+
+// takeOverImported lets a booking have the first or last nights of a stay from a list, so that they can be paid for. It
+// shortens that stay, so that no night counts twice.
+func (p *party) takeOverImported(v command.View, nights core.Range) ([]core.Draft, error) {
 	all, err := v.Statements(core.StayImported{}.Kind())
+	if err != nil {
+		return nil, err
+	}
+
+	var drafts []core.Draft
 	for _, s := range ImportedStays(all) {
-		if f := s.Fact.(*core.StayImported); f.Nights.Overlaps(nights) && p.includesAny(f.People) {
-			return core.Errorf(core.Invalid, "This guest’s stay from %s has already been imported. "+
-				"To change it, correct your list of stays and import it again.", f.Nights).On("dates")
+		stay := *s.Fact.(*core.StayImported)
+		if !stay.Nights.Overlaps(nights) || !p.includesAny(stay.People) {
+			continue
+		}
+		opened, err := v.Opened(s.Ref)
+		if err != nil {
+			return nil, err
+		}
+		rest := stay.Nights.Without(nights)
+		isSameParty := len(stay.People) == len(p.facts.People) && !slices.ContainsFunc(stay.People, func(id core.ID) bool {
+			return !slices.Contains(p.facts.People, id)
+		})
+		mayShorten := command.MayState(v.System(), v.Actor(), stay.Org, core.DateOf(v.Now())) == nil
+
+		switch {
+		case len(rest) > 1 || !isSameParty || !mayShorten:
+			return nil, core.Errorf(core.Invalid, "This guest’s stay from %s has already been imported. "+
+				"Their lead can record its first or last nights, for the same guests. "+
+				"To change it in any other way, correct your list of stays and import it again.", stay.Nights).On("dates")
+		case len(rest) == 0:
+			drafts = append(drafts, core.Draft{Fact: &core.StayImported{Org: stay.Org, Stay: stay.Stay}})
+		default:
+			stay.Total = stay.Total * core.Pence(rest[0].Nights()) / core.Pence(stay.Nights.Nights())
+			stay.Nights = rest[0]
+			drafts = append(drafts, ImportedStayDraft(&stay, opened[core.FieldReference]))
 		}
 	}
-	return err
+	return drafts, nil
 }

@@ -23,6 +23,7 @@ type ImportArrival struct {
 	Arrival  core.ID                   // the matched arrival; zero looks up the import key, or else creates one
 	DayOnly  bool                      // the list has no landing time: keep the current time if the day is the same
 	Journey  *arrivals.ImportedJourney // nil if the list has no such columns
+	HasLeft  bool                      // a new record is closed at once, so that it has no tasks
 }
 
 // Decide implements [command.Command].
@@ -44,7 +45,19 @@ func (c ImportArrival) Decide(v command.View) ([]core.Draft, error) {
 	if err != nil || c.Journey == nil {
 		return drafts, err
 	}
-	return withJourney(v, c.Journey, id, drafts)
+	drafts, err = withJourney(v, c.Journey, id, drafts)
+	if err != nil || !c.HasLeft {
+		return drafts, err
+	}
+	return closedIfNew(v, id, drafts), nil
+}
+
+// closedIfNew includes a record whose import was undone.
+func closedIfNew(v command.View, id core.ID, drafts []core.Draft) []core.Draft {
+	if was, err := v.Arrival(id); err == nil && (!was.Closed || was.Reason != core.ReasonAddedByMistake) {
+		return drafts
+	}
+	return append(drafts, core.Draft{Subject: cmp.Or(id, core.SubjectOf(v.Next(0))), Fact: &core.ArrivalClosed{}})
 }
 
 func (c ImportArrival) record(v command.View, id core.ID) ([]core.Draft, error) {

@@ -22,6 +22,7 @@ type ImportStay struct {
 	Traces string // see [core.StayImported]
 	Place  string // the host or room as the list has it, for a preview; it is not stored
 
+	AsBooking   bool             // a finished stay becomes a booking of Stay.Room too, so that it can be paid for
 	Unconfirmed bool             // the list does not say that the host has agreed, so a future stay is only requested
 	Booking     core.ID          // from an earlier import, which the row corrects
 	Pays        *core.PaymentSet // for the bookings that the row makes, or else for the one that it names; nil for no change
@@ -103,6 +104,10 @@ func (c ImportStay) stayDrafts(v command.View) ([]core.Draft, error) {
 	if f.Nights.To > today {
 		return bookings.BookImportedStay(&f, b, !c.Unconfirmed)
 	}
+	if c.AsBooking {
+		err := b.Decide(pastStay{Room: f.Room, Arrivals: f.People, Nights: f.Nights, Week: f.Week})
+		return b.Drafts, err
+	}
 	r, err := v.Room(f.Room)
 	if err == nil {
 		err = bookings.CheckUnbooked(v, r, f.People, f.Nights)
@@ -113,13 +118,14 @@ func (c ImportStay) stayDrafts(v command.View) ([]core.Draft, error) {
 	if f.Group = core.PlainGroup(f.Group); !f.Valid(today) {
 		return nil, core.Errorf(core.Invalid, "A stay can have 1 to %d guests, and a rent of up to %s.", core.MaxPeople, core.MaxWeek.Week())
 	}
-	return append(b.Drafts, stayDraft(&f, c.Traces)), nil
+	return append(b.Drafts, bookings.ImportedStayDraft(&f, c.Traces)), nil
 }
 
-func stayDraft(f *core.StayImported, traces string) core.Draft {
-	readers := []core.Audience{{Ring: core.RingLeads, Org: f.Org}, {Ring: core.RingRecovery, Org: f.Org}}
-	seal := core.Seal{Class: core.ClassB, To: readers, Fields: map[core.Field]string{core.FieldReference: traces}}
-	return core.Draft{Fact: f, Private: core.Private{Seal: []core.Seal{seal}}}
+// pastStay leaves the terms to [ImportStay], which has all the drafts.
+type pastStay bookings.NoteStay
+
+func (c pastStay) Decide(v command.View) ([]core.Draft, error) {
+	return bookings.NoteStay(c).DecideWithoutTerms(v)
 }
 
 // record returns the guest's ID. The record of a former guest is closed, so that it has no journey and no tasks.

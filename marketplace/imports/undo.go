@@ -26,6 +26,8 @@ type TakeBack struct {
 	Each func(subject core.ID, err error)
 	// Skip, if set, reports whether to leave a record alone without calling Each.
 	Skip func(subject core.ID) bool
+	// PaidHere, if set, finds the lists of rent that the import itself recorded as paid. They keep no stay.
+	PaidHere func(list core.Ref) bool
 }
 
 func (c TakeBack) skips(id core.ID) bool { return c.Skip != nil && c.Skip(id) }
@@ -114,7 +116,7 @@ func isImportFact(f core.Fact) bool {
 	switch f.(type) {
 	case *core.ArrivalRecorded, *core.ArrivalChanged, *core.ArrivalReopened, *core.RoomListed, *core.RoomChanged, *core.RoomPriced, *core.KeeperBlocked, *core.RoomBlockAsked, *core.OfferMade, *core.OfferChanged,
 		*core.OfferMadeV2, *core.OfferMoved, *core.RoomOwner, *core.RoomDeclared, *core.CommuteStated, *core.TeamNamed, *core.AnswersGiven, *core.StepTicked, *core.RoomPhotoAdded,
-		*core.HomeChanged:
+		*core.HomeChanged, *core.ArrivalStep:
 		return true
 	}
 	return false
@@ -177,6 +179,8 @@ func (u *undoing) drafts(v command.PastView, needs *dependants) ([]core.Draft, e
 		return slices.Concat(drafts, retracted, u.retractOwnHome()), err
 	case core.JourneyFact:
 		return u.retractJourney(v)
+	case *core.ArrivalStep:
+		return u.arrangements(v)
 	case *core.RoomListed:
 		drafts, err := rooms.SetListingState{Room: u.id, To: core.RoomRetired}.Decide(v)
 		if err == nil { // a new import restores only rooms retired for this reason
@@ -240,6 +244,9 @@ func (u *undoing) arrival(v command.PastView) ([]core.Draft, error) {
 	drafts, err := arrivals.ChangeArrival{Arrival: u.id, Facts: was.Facts.Unsealed(opened), Alias: text[core.FieldAlias], Personal: &personal}.Decide(v)
 	if err != nil || !was.Closed {
 		return drafts, err
+	}
+	if is, err := v.Arrival(u.id); err == nil && is.Closed { // a tracker closed it again, for another reason
+		drafts = slices.Insert(drafts, 0, core.Draft{Subject: u.id, Fact: &core.ArrivalReopened{}})
 	}
 	return append(drafts, core.Draft{Subject: u.id, Fact: &core.ArrivalClosed{Reason: was.Reason}}), nil
 }
@@ -350,23 +357,32 @@ func (u *undoing) room(v command.View) ([]core.Draft, error) {
 	return append(drafts, rooms.CalendarDrafts(v, is, core.SubtractRanges(rooms.BlockedNights(is), rooms.BlockedNights(was)), true)...), nil
 }
 
-// retractJourney undoes the import's journey entries and erases their sealed parts.
+// retractJourney undoes the import's journey entries and erases their sealed parts. Erasing a change to the lead's own
+// columns brings back their earlier values.
 func (u *undoing) retractJourney(v command.View) ([]core.Draft, error) {
-	var refs []core.Ref
+	var journey, private []core.Ref
 	for _, e := range u.imported {
-		if core.IsJourneyEntry(e) && v.System().AuthoredOrNames(v.Actor().Person, e.Ref) {
-			refs = append(refs, e.Ref)
+		isJourney := core.IsJourneyEntry(e) && v.System().AuthoredOrNames(v.Actor().Person, e.Ref)
+		if isJourney {
+			journey = append(journey, e.Ref)
+		}
+		if isJourney || guests.IsOwnColumns(e) {
+			private = append(private, e.Ref)
 		}
 	}
-	if refs == nil {
+	if private == nil {
 		return nil, nil
 	}
 	if _, err := guests.ArrivalToChange(v, u.id); err != nil {
 		return nil, err
 	}
-	erased, err := amend.EraseParts(v, u.id, func(e *core.Entry) bool { return slices.Contains(refs, e.Ref) })
+
+	drafts, err := amend.EraseParts(v, u.id, func(e *core.Entry) bool { return slices.Contains(private, e.Ref) })
 	if err != nil && core.CodeOf(err) != core.NotFound {
 		return nil, err
 	}
-	return append(erased, core.Draft{Fact: &core.JourneyRetracted{Arrival: u.id, Refs: refs}}), nil
+	if journey != nil {
+		drafts = append(drafts, core.Draft{Fact: &core.JourneyRetracted{Arrival: u.id, Refs: journey}})
+	}
+	return drafts, nil
 }

@@ -100,7 +100,7 @@ func (c TakeBack) stays(v command.View, written []*core.Entry) (drafts []core.Dr
 		versions[id] = append(versions[id], s.Entry)
 	}
 	d := &dependants{now: core.InstantOf(v.Now()), inStays: map[core.ID]bool{}, ended: map[core.ID]bool{}}
-	listed, err := bookingsInRentLists(v)
+	listed, err := c.bookingsInRentLists(v)
 	if err != nil {
 		return nil, nil, err
 	}
@@ -156,14 +156,31 @@ func restoreStay(v command.View, e *core.Entry, versions []*core.Entry) ([]core.
 	}
 	was := *versions[at-1].Fact.(*core.StayImported)
 	opened, err := v.Opened(versions[at-1].Ref)
-	return []core.Draft{stayDraft(&was, opened[core.FieldReference])}, err
+	return []core.Draft{bookings.ImportedStayDraft(&was, opened[core.FieldReference])}, err
 }
 
-func bookingsInRentLists(v command.View) (map[core.ID]bool, error) {
+// bookingsInRentLists leaves out the months that this import marked as paid, and any such mark that has been undone.
+func (c TakeBack) bookingsInRentLists(v command.View) (map[core.ID]bool, error) {
+	marks, err := v.Statements(core.RentPaid{}.Kind())
+	if err != nil {
+		return nil, err
+	}
+	wasOutside, isWithdrawn := map[core.Ref]bool{}, map[core.Ref]bool{}
+	for _, mark := range marks {
+		paid := mark.Fact.(*core.RentPaid)
+		wasOutside[paid.List] = wasOutside[paid.List] || paid.Outside
+		isWithdrawn[paid.List] = wasOutside[paid.List] && *paid == core.RentPaid{Org: paid.Org, List: paid.List}
+	}
+
 	lists, err := v.Statements(core.RentExported{}.Kind())
 	listed := map[core.ID]bool{}
 	for _, list := range lists {
-		for _, row := range list.Fact.(*core.RentExported).Rows {
+		part := list.Fact.(*core.RentExported)
+		first := core.Ref{Device: list.Ref.Device, Seq: list.Ref.Seq - uint64(part.Part)}
+		if isWithdrawn[first] || c.PaidHere != nil && c.PaidHere(first) {
+			continue
+		}
+		for _, row := range part.Rows {
 			listed[row.Booking] = true
 		}
 	}

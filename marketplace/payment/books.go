@@ -65,6 +65,12 @@ type Booking struct {
 }
 
 // bookingIndex finds the bookings of some books.
+// HasBookings reports whether any stay has taken place, or is requested or agreed.
+func (b *Books) HasBookings() bool {
+	return slices.ContainsFunc(b.Stays, func(s nights.Stay) bool { return s.Paid.Nights() > 0 }) ||
+		slices.ContainsFunc(b.Bookings, func(booking Booking) bool { return booking.State.Open() })
+}
+
 type bookingIndex struct {
 	byID    map[core.ID]*Booking
 	byGuest map[core.ID][]*Booking

@@ -7,6 +7,7 @@ import (
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/imports/reimport"
 )
 
 // audit is what finance needs to check a list.
@@ -15,6 +16,7 @@ type audit struct {
 	practice           bool
 	merges             command.Merges
 	formerHosts        map[core.ID][]Host // by booking: those for whom some of its rent was exported
+	isTracked          map[core.ID]bool   // by booking: a lead has said which of its months were paid
 	selfArranged       map[core.ID]bool   // by booking
 	elsewhere          map[core.ID][]core.Range
 	paidOnOtherList    map[core.ID]core.Pence
@@ -47,7 +49,13 @@ func (m *Month) readAudit(v command.View) (err error) {
 			a.formerHosts[r.Booking] = append(a.formerHosts[r.Booking], member(v, former))
 		}
 	}
+	imports, err := reimport.Read(v, reimport.List{})
+	if err != nil {
+		return err
+	}
+	a.isTracked = map[core.ID]bool{}
 	for id, who := range m.names {
+		a.isTracked[id] = who.booking != nil && imports.KnowsPaidMonths(who.booking.Began)
 		a.selfArranged[id] = !who.host.key.ID.IsZero() && arrangedBy(sys, who.host.key.ID, who.booking, m.books.Facts.Entries)
 	}
 	a.paidOutside = m.books.paidOutside()
@@ -154,9 +162,10 @@ func (m *Month) MayBePaidOutside() bool {
 	return m.Progress().NewToFinance() && slices.ContainsFunc(m.List.history(), m.enteredLate)
 }
 
-// enteredLate reports whether a row is unpaid, and has nights from before Settle had its stay. Settle cannot know what was paid then.
+// enteredLate reports whether a row is unpaid, and has nights from before Settle had its stay. Settle cannot know what was paid then,
+// unless the lead said so when she imported her tracker.
 func (m *Month) enteredLate(r sentRow) bool {
-	return r.Nights > 0 && r.paid == nil && r.From < m.names[r.Booking].enteredOn()
+	return r.Nights > 0 && r.paid == nil && !m.audit.isTracked[r.Booking] && r.From < m.names[r.Booking].enteredOn()
 }
 
 // missedPaymentOutside reports whether a row's month was paid outside Settle while its stay was not on the list.

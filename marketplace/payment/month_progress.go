@@ -49,6 +49,11 @@ func (m MonthProgress) IsAsListed() bool { return m.State != Changed && m.State 
 // NewToFinance also includes a month that has more rent since it was marked as paid outside Settle.
 func (m MonthProgress) NewToFinance() bool { return m.NeverSent() || m.Outside && m.NotSent > 0 }
 
+// WasExported reports whether finance has had a list for the month from Settle.
+func (m MonthProgress) WasExported() bool {
+	return !m.Outside && m.State != NotSent && m.State != NoPayer
+}
+
 // OnlyToRecover reports whether the list has been paid, and all that is left is money to recover.
 func (m MonthProgress) OnlyToRecover() bool {
 	return m.State == Sent && !m.Unmarked && m.Balances.Total().ToPay == 0

@@ -105,3 +105,49 @@ func (c paidOutside) list(month core.Date) List {
 	}
 	return list
 }
+
+// Months returns how far each month has got.
+func (b *Books) Months() Months {
+	months, _ := b.Review()
+	return months
+}
+
+// PaidOutsideBefore returns the command that records some bookings as paid for each month before a day. It leaves alone any
+// month that Settle has exported, and writes nothing if all are paid already.
+func (b *Books) PaidOutsideBefore(day core.Date, bookings []core.ID) command.Command {
+	c := paidOutside{books: b, only: append([]core.ID{}, bookings...)}
+	c.months = b.Months().Where(func(m MonthProgress) bool {
+		if m.First >= day || !m.NewToFinance() {
+			return false
+		}
+		return slices.ContainsFunc(b.List(m.First).history(), func(r sentRow) bool {
+			return r.From >= m.First && r.paid == nil && slices.Contains(bookings, r.Booking)
+		})
+	})
+	if len(c.months) == 0 {
+		return command.Batch{}
+	}
+	return c
+}
+
+// UndoPaidOutside returns the command that withdraws some of those records, unless a later list has replaced them. It also
+// returns the day after their last month, and their bookings.
+func (b *Books) UndoPaidOutside(chosen func(list core.Ref) bool) (undo command.Command, until core.Date, bookings []core.ID) {
+	var marks unmarked
+	for _, list := range b.unreplaced() {
+		if !chosen(list.ref) || !list.outside || !list.paid {
+			continue
+		}
+		marks = append(marks, core.Draft{Fact: &core.RentPaid{Org: list.Org, List: list.ref}})
+		until = max(until, monthOf(list.Month).To)
+		for _, row := range list.Rows {
+			bookings = append(bookings, row.Booking)
+		}
+	}
+	return marks, until, bookings
+}
+
+type unmarked []core.Draft
+
+// Decide implements [command.Command].
+func (c unmarked) Decide(command.View) ([]core.Draft, error) { return c, nil }

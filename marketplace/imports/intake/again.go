@@ -31,6 +31,9 @@ func (p *Plan) recall(ctx context.Context, store Store) error {
 		headings = append(headings, name)
 	}
 	p.list = reimport.ListOf(p.one, name, headings)
+	if p.partOf == reimport.Tracker {
+		p.list = trackerList
+	}
 	return inspect(ctx, store, func(v command.View) (err error) {
 		p.memory, err = reimport.Read(v, p.list)
 		return err
@@ -115,6 +118,9 @@ func (p *Plan) dropGuesses(v command.View, r *row) error {
 		if (said("profession") == "" || unread) && known.Group != assets.OtherStaff {
 			f.Group = known.Group
 			c.Alias = alias(ref.StaffGroupLabel(core.PlainGroup(f.Group)), f)
+		}
+		if guest := r.source.tracked; guest != nil {
+			guest.keepRecorded(&c, &known)
 		}
 		if keepResidence(&c, records[0], said, core.DateOf(v.Now())) {
 			c.Alias = ""

@@ -16,6 +16,7 @@ import (
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/imports"
+	"settle.example/settle/marketplace/imports/reimport"
 	"settle.example/settle/marketplace/imports/spreadsheet"
 	"settle.example/settle/marketplace/volunteers/match"
 )
@@ -32,8 +33,9 @@ type ArrivalOptions struct {
 	// Trust returns the code of an organisation by its code or what people call it.
 	Trust func(text string) (code string, ok bool)
 	// Site returns the code of a site by its postcode or what people call it.
-	Site  func(text string) (code string, ok bool)
-	names *names // set by ArrivalsBy; it knows which sites are an employer's
+	Site    func(text string) (code string, ok bool)
+	names   *names   // set by ArrivalsBy; it knows which sites are an employer's
+	tracker *Tracker // if the rows are its guests
 	// Airport reports whether a three-letter code exists. If it is nil, any code is accepted.
 	Airport func(code string) bool
 	// AirportNamed returns the code of an airport by its code or what people call it.
@@ -56,6 +58,12 @@ func PlanArrivals(ctx context.Context, store Store, t *Table, o ArrivalOptions) 
 		read.Title, _ = titleJob(t, o.StaffGroup)
 	}
 	p := newPlan(t, read, ArrivalColumns)
+	if o.tracker != nil {
+		p.partOf = reimport.Tracker
+	} else if hasHosts(t, read) {
+		p.caution("This list also says where people are staying, which an import of arrivals leaves out. " +
+			"Import stays too, or import the file as your tracker (settlectl import tracker).")
+	}
 	if !read.says("profession") && read.Title == "" {
 		p.Remarks = append(p.Remarks, Remark{Text: "Settle cannot find a profession column. " +
 			"Select the column, or enter one profession for all rows."})
@@ -99,6 +107,9 @@ func PlanArrivals(ctx context.Context, store Store, t *Table, o ArrivalOptions) 
 	err = p.gather(ctx, store, "arrival", func(source *Row) (*reader, command.Command, [16]byte) {
 		r := readerOf(source)
 		c := r.arrival()
+		if o.tracker != nil {
+			o.tracker.completeArrival(source.tracked, &c)
+		}
 		if name := nameOf(&c.Personal); colleagues[identity(name, c.Facts.Org, "")] {
 			r.warn("%s is also under “Colleagues” on the Volunteers page. If this is the same person, remove the colleague. "+
 				"That ends their matches, so ask the same volunteers again for the arrival.", spreadsheet.Short(name))
@@ -152,6 +163,7 @@ func (r *arrivalReader) arrival() imports.ImportArrival {
 		}
 	}
 	journey := r.journey(org, at.Date()) // it may add to the note
+	r.nameBuddy(&who)
 	if r.noBed {
 		journey = cmp.Or(journey, &arrivals.ImportedJourney{})
 		journey.OwnHome = true
@@ -223,7 +235,7 @@ func (r *arrivalReader) group() (code, label string) {
 	case said != "":
 	case r.read.Title != "":
 		said = r.read.Title
-	case r.read.says("profession"):
+	case r.read.says("profession") && r.row.tracked == nil:
 		r.needed("profession")
 	}
 	code, label = r.o.StaffGroup(said)
@@ -477,4 +489,13 @@ func alias(label string, f *core.ArrivalFacts) string {
 		s += ", " + f.Airport
 	}
 	return s
+}
+
+// hasHosts reports whether a list of arrivals names a host or place for anyone.
+func hasHosts(t *Table, read *Reading) bool {
+	m := mapStayColumns(t, read.samples)
+	return slices.ContainsFunc([]string{"host", "place", "hotel_place"}, func(key string) bool {
+		column, ok := m[key]
+		return ok && !read.Mapping.uses(column) && len(read.samples[column].cells) > 0
+	})
 }

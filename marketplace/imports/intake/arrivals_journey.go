@@ -113,21 +113,44 @@ func (r *arrivalReader) journey(org string, lands core.Date) *arrivals.ImportedJ
 	for role := range j.Team {
 		j.Team[role] = r.member(core.TeamRole(role), org)
 	}
-	switch yes, ok := written.YesNo(r.answer("buddy")); {
-	case r.answer("buddy") == "":
-	case !ok:
-		r.leaveOut("buddy", "is not a yes or no answer")
-	case yes:
-		j.Answers.Buddy = core.WishYes
-	default:
-		j.Answers.Buddy = core.WishNo
-	}
+	j.Answers.Buddy, _ = r.buddy()
 	j.Answers.Texts = map[core.Field]string{
 		core.FieldContactBy: r.answer("contact_by"), core.FieldHelp: r.help(), core.FieldMotives: r.answer("motives"),
 		core.FieldWorries: r.worries(), core.FieldCompanions: r.answer("companions"),
 		core.FieldMatchBy: r.matchWishes(),
 	}
 	return j
+}
+
+// wantsBuddy matches what a lead writes before she has found one.
+var wantsBuddy = regexp.MustCompile(`\b(need(s|ed)?|want(s|ed)?|required|requested|please|awaiting|pending|to be|not yet|looking|maybe|unsure|sure|asked)\b`)
+
+// buddy reads a cell that has either a wish or a name.
+func (r *arrivalReader) buddy() (wish core.Wish, name string) {
+	said := r.answer("buddy")
+	folded := written.Fold(said)
+	first, _, _ := strings.Cut(folded, " ")
+	switch yes, isAnswer := written.YesNo(said); {
+	case said == "":
+		return core.WishUnsaid, ""
+	case isAnswer && yes:
+		return core.WishYes, ""
+	case isAnswer, first == "declined":
+		return core.WishNo, ""
+	case first == "yes" || first == "no" || first == "not" || wantsBuddy.MatchString(folded) || strings.Contains(said, "?"):
+		r.leaveOut("buddy", "is not a name, or a yes or no answer")
+		return core.WishUnsaid, ""
+	}
+	return core.WishUnsaid, said
+}
+
+// nameBuddy keeps a name under "Buddy" as if it had been typed. Nobody is matched or approved.
+func (r *arrivalReader) nameBuddy(who *core.Personal) {
+	if _, said := r.buddy(); said != "" && who.Buddy == "" {
+		buddy, _ := readHostCell(said)
+		phone := cmp.Or(r.localNumber(numberToRing(r.answer("named_buddy_phone"))), buddy.phone)
+		who.SetHelper(core.OfferBuddy, cmp.Or(buddy.name, said), phone)
+	}
 }
 
 // answer returns a cell, or "" for such as "TBC".

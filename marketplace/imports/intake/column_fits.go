@@ -67,6 +67,8 @@ var kindOfKey = map[string]valueKind{
 	"smoke_tested": isMoment, "gas_checked": isMoment, "co_tested": isMoment, "wiring_checked": isMoment,
 	"identity_checked": isMoment, "home_visited": isMoment, "household_agreed": isMoment, "reference_received": isMoment,
 	"dbs_checked": isMoment, "approved": isMoment,
+	"hotel_from": isMoment, "hotel_to": isMoment, "next_from": isMoment, "next_to": isMoment,
+	"rent": isMoney, "hotel_rent": isMoney, "next_rent": isMoney,
 	"rent_total": isMoney, "date": isMoment, "first_day": isMoment, "beds": isBed, "bathroom": isBathroom, "supply": isHome,
 }
 

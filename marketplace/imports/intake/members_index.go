@@ -13,6 +13,7 @@ import (
 
 // memberIndex finds members by the details that this computer can read.
 type memberIndex struct {
+	all     []*members.KnownMember
 	byEmail map[string]*members.KnownMember
 	byName  map[string][]*members.KnownMember // by organisation and wordsOf
 	byID    map[core.ID]*members.KnownMember  // also by those of merged records
@@ -55,6 +56,7 @@ func indexMembers(ctx context.Context, store Store) (*memberIndex, error) {
 		if m.Name == "" || x.erased.has(m.ID) { // the founder's name cannot be erased
 			continue
 		}
+		x.all = append(x.all, m)
 		for _, record := range append([]members.KnownMember{*m}, m.Duplicates...) {
 			x.byID[record.ID] = m
 		}

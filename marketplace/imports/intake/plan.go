@@ -91,6 +91,7 @@ type Plan struct {
 	unchanged   shortIDs // see reliesOn
 	remembered  bool     // for an undo
 
+	took       func(command int, o outcome)  // if set, it hears of each command that Apply has tried
 	hasExpired func(*core.ArrivalFacts) bool // set for arrivals
 }
 
@@ -404,6 +405,9 @@ func (p *Plan) sort(r *row, result outcome) {
 	for _, what := range r.lacks {
 		p.lacking[what] = append(p.lacking[what], r.source.Line)
 	}
+	if guest := r.source.tracked; guest != nil {
+		guest.id = r.record
+	}
 	_, stay := r.command.(imports.ImportStay)
 	if r.hidden != "" && p.table.emailed { // unlike a row in a list, an email is a new offer
 		p.remark(r.source, r.hidden)
@@ -436,7 +440,9 @@ func (p *Plan) sort(r *row, result outcome) {
 		return
 	case (result.birth || stay) && r.change.Subject.IsZero(): // a statement is a birth even if it replaces another
 		p.New++
-		p.checkLandingYear(r)
+		if r.source.tracked == nil { // a tracker has earlier guests too
+			p.checkLandingYear(r)
+		}
 		if r.alike != nil {
 			c := r.command.(imports.ImportArrival)
 			p.Alike = append(p.Alike, Alike{Line: r.source.Line, Name: nameOf(&c.Personal), Known: *r.alike, command: len(p.Commands)})
@@ -482,7 +488,8 @@ type outcome struct {
 	err    error
 	id     core.ID // of what it is about, once it is done
 
-	request bool // see leavesRequest
+	first   core.Ref // its first entry, once it is done
+	request bool     // see leavesRequest
 }
 
 // runBatch does commands in one transaction, as the command that as makes of their batch.
@@ -500,6 +507,7 @@ func runBatch(ctx context.Context, store Store, all []command.Command, as func(c
 	for i := range outcomes {
 		if o := &outcomes[i]; o.drafts > 0 && next < len(receipt.Subjects) {
 			o.id = receipt.Subjects[next+o.ofHome]
+			o.first = receipt.Refs[next]
 			next += o.drafts
 		}
 	}

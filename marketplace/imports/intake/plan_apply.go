@@ -76,6 +76,9 @@ func (p *Plan) result() Result {
 
 // take records the outcome of the i-th command.
 func (p *Plan) take(i int, o outcome) {
+	if p.took != nil {
+		p.took(i, o)
+	}
 	following := p.following[i]
 	if following != nil && following.record.IsZero() {
 		following.record = o.id

@@ -51,7 +51,8 @@ type Row struct {
 	Problem string // why the row is rejected, if it is
 	markup  spreadsheet.Markup
 
-	hasRemoval bool // a detail that is never kept has been taken out of a cell
+	hasRemoval bool          // a detail that is never kept has been taken out of a cell
+	tracked    *trackedGuest // if the row stands for a guest in a tracker
 }
 
 // fromText takes the marks away by which cells stay text in a spreadsheet.
@@ -135,6 +136,15 @@ var markupLanguage = regexp.MustCompile(`(?i)^\s*(<[?!]|<(\w+:)?(html|head|body|
 
 // ReadListFile is ReadList for a file on disk.
 func ReadListFile(path, sheet string, columns []Column) (*Table, error) {
+	data, err := readFile(path)
+	if err != nil {
+		return nil, err
+	}
+	return ReadList(path, data, sheet, columns)
+}
+
+// readFile reads one byte more than the limit, so that [ReadList] can refuse a file that is too large.
+func readFile(path string) ([]byte, error) {
 	f, err := os.Open(path)
 	if err != nil {
 		return nil, cannotOpen(path, err)
@@ -144,7 +154,7 @@ func ReadListFile(path, sheet string, columns []Column) (*Table, error) {
 	if err != nil {
 		return nil, cannotOpen(path, err)
 	}
-	return ReadList(path, data, sheet, columns)
+	return data, nil
 }
 
 func cannotOpen(path string, err error) error {

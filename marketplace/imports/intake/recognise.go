@@ -76,6 +76,9 @@ func (p *Plan) recogniseArrivals(d *arrivalIndex, others *otherTrusts, rows []ro
 		c := rows[i].command.(imports.ImportArrival)
 		people[i] = personOf(&c.Personal, c.Facts.Org, c.Facts.At, c.Facts.Import)
 		people[i].line, people[i].name = rows[i].source.Line, nameOf(&c.Personal)
+		if guest := rows[i].source.tracked; guest != nil {
+			people[i].anyDay = guest.landing.IsZero() // her first night only stands in for it
+		}
 		people[i].oldOrg = p.oldTrustOf(&rows[i], "trust_ods", c.Facts.Org)
 	}
 	dropShared(people)

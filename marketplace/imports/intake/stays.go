@@ -137,7 +137,7 @@ var (
 	agreementHeading = regexp.MustCompile(`^((stay|booking|guest|host) )?(status|state|stage|outcome|confirmed|agreed|accepted)$`)
 	saysAgreed       = regexp.MustCompile(`^((host|booking) )?(confirmed|booked|accepted|agreed)( by host)?$|^(yes|y|true)$`)
 	saysFinished     = regexp.MustCompile(`^(finished|ended|left|departed|past|(moved|checked) out)$`)
-	saysStaying      = regexp.MustCompile(`^(staying|current|active|ongoing|arrived|(moved|checked) in)$`)
+	saysStaying      = regexp.MustCompile(`^(staying|current|active|ongoing|arrived|in room|(moved|checked) in)$`)
 )
 
 // checkAgreed only lets an unfinished stay record the host's agreement if it has begun or is plainly confirmed.

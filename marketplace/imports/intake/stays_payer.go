@@ -2,9 +2,10 @@ package intake
 
 import (
 	"cmp"
+	"regexp"
 	"slices"
-	"strings"
 
+	"settle.example/settle/internal/written"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
@@ -12,12 +13,19 @@ import (
 	"settle.example/settle/marketplace/payment"
 )
 
-var payers = map[string]core.Payer{
-	"guest": core.PayerGuest, "self": core.PayerGuest, "trust": core.PayerTrust,
-}
+var (
+	namesTrust = regexp.MustCompile(`^(the )?(trust|employer|nhs|hospital|us|recruitment|division)( (pays|paying|paid|funded))?$`)
+	namesGuest = regexp.MustCompile(`^(the )?(guest|self|nurse|staff|staff member|employee|candidate|themselves|lodger)( (pay|pays|paying|paid|funded|funding))?$`)
+)
 
 func payerIn(cell string) core.Payer {
-	return payers[strings.TrimPrefix(strings.ToLower(cell), "the ")]
+	switch said := written.Fold(cell); {
+	case namesTrust.MatchString(said):
+		return core.PayerTrust
+	case namesGuest.MatchString(said):
+		return core.PayerGuest
+	}
+	return core.PayerUnset
 }
 
 const unknownPayer = "Settle has not recorded who pays (“%s”). Enter Guest or Trust, or record it on the Bookings page."
@@ -48,6 +56,10 @@ func (l *stayList) readPayments() error {
 	if !l.plan.Reading.says("payer") {
 		return nil
 	}
+	return l.readAllPayments()
+}
+
+func (l *stayList) readAllPayments() error {
 	defaults, errDefaults := l.view.Statements(core.PaymentDefaultSet{}.Kind())
 	own, err := l.view.Statements(core.PaymentSet{}.Kind())
 	for _, s := range slices.Concat(defaults, own) {
@@ -67,6 +79,11 @@ func (l *stayList) choosePayer(r *stayRow) {
 		r.warn(unknownPayer, spreadsheet.Short(said))
 		return
 	}
+	l.setPayer(r, payer, said)
+}
+
+func (l *stayList) setPayer(r *stayRow, payer core.Payer, said string) {
+	f := &r.Stay
 	r.Payer = payer
 	booking := bookings.BookingRow{GuestOrg: f.Org, Dates: f.Nights}
 	if b := r.ownBooking(); b != nil {

@@ -9,6 +9,7 @@ import (
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/directory"
+	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/query"
 	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/volunteers"
@@ -18,6 +19,7 @@ import (
 type Store interface {
 	Settings
 	directory.Source
+	payment.BooksSource
 	Do(ctx context.Context, c command.Command) (command.Receipt, error)
 
 	KnownArrivals(ctx context.Context) ([]amend.KnownArrival, error)

@@ -19,7 +19,7 @@ const settingLast = "import.last"
 
 // Last describes one of this machine's imports. It holds the refs of its entries, but no data from the list.
 type Last struct {
-	What   string      `json:"what"` // arrival, room, offer, person, stay or entry
+	What   string      `json:"what"` // arrival, room, offer, person, stay, tracker or entry
 	File   string      `json:"file"`
 	Rows   int         `json:"rows"`   // stored
 	All    int         `json:"all"`    // planned
@@ -30,6 +30,10 @@ type Last struct {
 	Unchanged shortIDs    `json:"unchanged,omitempty"` // the records that it lists and did not change
 	Retry     [][2]uint64 `json:"retry,omitempty"`     // the transactions of which an undo has kept records
 	Kept      shortIDs    `json:"kept,omitempty"`      // those records
+
+	Paid       [][2]uint64 `json:"paid,omitempty"` // the transactions in which a tracker marked months as paid
+	PaidTrusts []string    `json:"paid_trusts,omitempty"`
+	Defaults   []string    `json:"defaults,omitempty"` // the trusts whose usual payer it set
 }
 
 func (l *Last) device() (id core.DeviceID) {
@@ -151,11 +155,11 @@ func (l *Last) Undo(ctx context.Context, store Store, progress func(done, all in
 			progress(len(runs)-n, len(runs))
 		}
 	}
-	return u, nil
+	return u, l.undoRent(context.WithoutCancel(ctx), store)
 }
 
 func (l *Last) undoRun(ctx context.Context, store Store, run [2]uint64, others []Last) (taken []core.ID, kept []KeptRecord, _ error) {
-	back := imports.TakeBack{Device: l.device(), From: run[0], To: run[1]}
+	back := imports.TakeBack{Device: l.device(), From: run[0], To: run[1], PaidHere: l.paidHere}
 	back.Each = func(id core.ID, err error) {
 		if err == nil {
 			taken = append(taken, id)

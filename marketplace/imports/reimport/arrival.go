@@ -124,7 +124,9 @@ const (
 )
 
 func teamCell(role core.TeamRole) string { return fmt.Sprint("team ", int(role)) }
-func answerCell(f core.Field) string     { return fmt.Sprint("answer ", uint(f)) }
+func ownCell(heading string) string      { return "own " + guests.HeadingKey(heading) }
+
+func answerCell(f core.Field) string { return fmt.Sprint("answer ", uint(f)) }
 
 // answerValue ignores the order of an answer's choices.
 func answerValue(f core.Field, text string) string {
@@ -151,6 +153,10 @@ func (r *Row) readArrival(t trail, e *core.Entry) (cells *arrivalCells, _ error)
 		}
 		for field, text := range opened {
 			t.set(e.Ref, answerCell(field), answerValue(field, text))
+		}
+	case *core.ArrivalStep:
+		for _, cell := range guests.OwnColumnsIn(opened) {
+			t.set(e.Ref, ownCell(cell.Heading), plain(cell.Text))
 		}
 	case *core.StepTicked:
 		if f.Step == core.StepInUK {
@@ -193,6 +199,9 @@ func (r *Row) journey(t trail, j arrivals.ImportedJourney) *arrivals.ImportedJou
 	if j.Answers.Texts = texts; !j.Start.IsZero() && old(cellStart, j.Start.String(), "first working day") {
 		j.Start = 0
 	}
+	j.Own = slices.DeleteFunc(slices.Clone(j.Own), func(cell guests.Cell) bool {
+		return old(ownCell(cell.Heading), plain(cell.Text), "“"+cell.Heading+"”")
+	})
 	return &j
 }
 
@@ -205,4 +214,15 @@ func (r *Row) withoutRemovedWishes(answers []step, text string) string {
 		}
 		return r.keeps(wish[kind], "true", wish.last(kind), "questionnaire answers")
 	}), ",")
+}
+
+// HadBed reports whether the list has recorded a bed outside Settle for these nights before. With anyEnd, only the first
+// night is compared.
+func (r *Row) HadBed(guest core.ID, nights core.Range, anyEnd bool) (bool, error) {
+	history, err := r.history(guest)
+	return slices.ContainsFunc(standing(r.m, history, refOf), func(e *core.Entry) bool {
+		step, isStep := e.Fact.(*core.ArrivalStep)
+		isListedBed := isStep && step.Step == core.GapSteps[core.GapBed] && r.Wrote(e.Ref)
+		return isListedBed && step.Days.From == nights.From && (anyEnd || step.Days.To == nights.To)
+	}), err
 }

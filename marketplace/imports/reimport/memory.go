@@ -22,6 +22,24 @@ const Offers = "offer"
 // Tracker is [List.What] for a lead's tracker.
 const Tracker = "tracker"
 
+// trackerPaid is [List.What] for [PaidMonthsGiven].
+const trackerPaid = "tracker_paid"
+
+// PaidMonthsGiven follows a tracker's stays, once the months that its lead says were paid have been marked.
+type PaidMonthsGiven struct{}
+
+// Decide implements [command.Command].
+func (PaidMonthsGiven) Decide(command.View) ([]core.Draft, error) {
+	return []core.Draft{{Fact: &core.ListImported{What: trackerPaid}}}, nil
+}
+
+// KnowsPaidMonths reports whether a tracker wrote an entry, and its lead then said which months had been paid.
+func (m *Memory) KnowsPaidMonths(entry core.Ref) bool {
+	return m.KindOf(entry) == Tracker && slices.ContainsFunc(m.runs[entry.Device], func(r run) bool {
+		return r.What == trackerPaid && r.ref.Seq > entry.Seq
+	})
+}
+
 // List identifies a file well enough to recognise it, or a newer copy of it, on any computer.
 type List struct {
 	What         string

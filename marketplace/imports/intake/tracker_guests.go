@@ -1,0 +1,511 @@
+package intake
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"maps"
+	"regexp"
+	"slices"
+	"strings"
+	"time"
+
+	"settle.example/settle/internal/written"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/guests"
+	"settle.example/settle/marketplace/imports"
+	"settle.example/settle/marketplace/imports/spreadsheet"
+)
+
+// trackedGuest is one person, however many rows she has.
+type trackedGuest struct {
+	rows    []origin
+	name    string
+	who     person
+	landing core.Date // the earliest that a row gives, or zero
+	wantsTo core.Date // a leaving date on a row without a place
+
+	sharesRow, isSecond bool // with a partner, whose contact details the row may have
+	isWithdrawn         bool
+	hasOwnHome          bool
+	saysLeft            bool
+
+	stays []*trackedStay // in order, as the tracker has them
+	own   guests.OwnColumns
+
+	id       core.ID // zero until she has a record
+	isNew    bool
+	imported imports.ImportArrival
+	refusal  string
+}
+
+// plainlyWithdrawn matches a note about the whole row, unlike "Cancelled her taxi".
+var plainlyWithdrawn = regexp.MustCompile(`(?i)^((offer|candidate|application|visa|she|he|has|is|now) )*(` + withdrawnPhrases + `)` +
+	`( *($|[-–—,.;:(!])| (the |her |his )?(offer|job|post|application|due|because|by|on|as|after|from|\d))`)
+
+// readGuests reads each row's guests and stays.
+func (t *Tracker) readGuests() {
+	byName := map[string][]*trackedGuest{}
+	for _, sheet := range t.sheets {
+		screen := newScreener(sheet.table, sheet.reading)
+		t.assumeRentPeriods(sheet)
+		for _, line := range sheet.table.LeftOut {
+			if line.Why == whyOneCell && looksLikeAName(line.Text) && len(strings.Fields(line.Text)) > 1 && line.Text != strings.ToUpper(line.Text) {
+				t.LeftOut = append(t.LeftOut, TrackerLine{sheet.label, line.Line, line.Text, "This row " + line.Why + "."})
+			}
+		}
+		for i := range sheet.table.Rows {
+			t.readRow(origin{sheet, &sheet.table.Rows[i]}, screen, byName)
+		}
+	}
+	for _, g := range t.guests {
+		t.completeStays(g)
+	}
+}
+
+func (t *Tracker) readRow(o origin, screen *screener, byName map[string][]*trackedGuest) {
+	mark, isLeftOut := t.screenRow(o, screen)
+	if screen.crossedOut(o.row) {
+		o.row.markup.Struck = nil
+	}
+	r := t.newStayReader(o, screen.roles)
+	names := r.guestNames()
+	if len(names) == 0 {
+		t.refuseNameless(r)
+		return
+	}
+	if isLeftOut {
+		t.LeftOut = append(t.LeftOut, o.line(strings.Join(names, " and "), "This row "+mark+"."))
+		t.withdrawn = append(t.withdrawn, &trackedGuest{rows: []origin{o}, name: names[0], isWithdrawn: true, sharesRow: len(names) > 1})
+		return
+	}
+	if mark != "" {
+		r.warn("This row %s, so check that it still applies.", mark)
+	}
+
+	stays := r.stays()
+	var party []*trackedGuest
+	for i, name := range names {
+		g := t.guestFor(r, name, i > 0, byName)
+		g.sharesRow = g.sharesRow || len(names) > 1
+		g.addRow(r, stays)
+		party = append(party, g)
+	}
+	for _, s := range stays {
+		if s.kind != inOwnHome {
+			s.guests = party
+			t.stays = append(t.stays, s)
+		}
+	}
+	for _, text := range r.remarks {
+		t.remark(o, text)
+	}
+}
+
+// screenRow is [screener.screen], except that a plain note is enough to leave a row out.
+func (t *Tracker) screenRow(o origin, screen *screener) (mark string, isLeftOut bool) {
+	mark, isLeftOut = screen.screen(o.row)
+	note := o.reader().texts("note")
+	if plainlyWithdrawn.MatchString(note) && setbackOf(note) == withdrawn {
+		mark = "has the note “" + spreadsheet.Short(note) + "”"
+		isLeftOut = t.answers.All[AskMarked] != MarkedImport
+	} else if setbackOf(screen.section) == withdrawn && mark != "" {
+		isLeftOut = t.answers.All[AskMarked] != MarkedImport
+	}
+
+	isOnlyLeaver := !isLeftOut && slices.ContainsFunc(o.row.Cells, func(cell string) bool {
+		return saysLeft.MatchString(written.Fold(cell)) && strings.Contains(mark, "“"+cell+"”")
+	})
+	if isOnlyLeaver {
+		return "", false
+	}
+	t.HasMarkedRows = t.HasMarkedRows || mark != ""
+	return mark, isLeftOut
+}
+
+func (t *Tracker) refuseNameless(r *stayReader) {
+	hasDetails := !r.landing.IsZero() || slices.ContainsFunc([]string{"from", "hotel_from", "email"}, func(key string) bool { return r.answer(key) != "" })
+	if hasDetails {
+		t.refused = append(t.refused, r.origin.line("", "This row has no name. Enter the guest’s name on each of their rows."))
+	}
+}
+
+var onlyTitle = regexp.MustCompile(`(?i)^(mr|mrs|ms|miss|dr)\.?$`)
+
+// guestNames returns the people on a row. In "Aileen & Paolo Soriano", both have the last name.
+func (r *stayReader) guestNames() []string {
+	full := r.fullName()
+	parts := betweenGuests.Split(cmp.Or(r.answer("name"), r.answer("given_name")+" "+r.answer("family_name")), core.MaxPeople)
+	isNoPerson := func(part string) bool {
+		return onlyTitle.MatchString(part) || !looksLikeAName(part) || stayKindIn(part) == withFamily || strings.Contains(part, ",")
+	}
+	if full == "" {
+		return nil
+	}
+	if len(parts) == 1 || slices.ContainsFunc(parts, isNoPerson) {
+		return []string{full}
+	}
+
+	r.remarks = nil // they said that the cell has more than a name
+	_, family := written.Person(parts[len(parts)-1])
+	for i, part := range parts {
+		if len(strings.Fields(part)) == 1 {
+			part += " " + family
+		}
+		parts[i] = strings.TrimSpace(part)
+	}
+	return parts
+}
+
+// guestFor returns the guest whom an earlier row is about, or else a new one. Namesakes differ in their details or journeys.
+func (t *Tracker) guestFor(r *stayReader, name string, isSecond bool, byName map[string][]*trackedGuest) *trackedGuest {
+	who := person{}
+	if !isSecond {
+		who.email, who.phone = strings.ToLower(r.answer("email")), lastDigits(r.answer("phone"))
+		if !r.read.rows {
+			who.reference = r.answer("ref")
+		}
+	}
+
+	key := wordsOf(name)
+	for _, g := range byName[key] {
+		same, known := g.who.identifies(&who)
+		hasOtherPhone := compareDetail(g.who.phone, who.phone) == differs
+		if same || !known && !hasOtherPhone && g.mayLandOn(r.landing) {
+			return g
+		}
+	}
+	g := &trackedGuest{name: name, who: who, isSecond: isSecond}
+	byName[key] = append(byName[key], g)
+	t.guests = append(t.guests, g)
+	return g
+}
+
+// mayLandOn allows for a column that gives the first day of each stay as an arrival.
+func (g *trackedGuest) mayLandOn(day core.Date) bool {
+	isNear := func(other core.Date) bool { return max(day-other, other-day) <= sameFlight }
+	if day.IsZero() || g.landing.IsZero() || isNear(g.landing) {
+		return true
+	}
+	return slices.ContainsFunc(g.stays, func(s *trackedStay) bool { return s.nights.To.IsZero() || isNear(s.nights.To) })
+}
+
+func (g *trackedGuest) addRow(r *stayReader, stays []*trackedStay) {
+	g.rows = append(g.rows, r.origin)
+	if !r.landing.IsZero() && (g.landing.IsZero() || r.landing < g.landing) {
+		g.landing = r.landing
+		g.rows[0], g.rows[len(g.rows)-1] = r.origin, g.rows[0] // the first row gives her journey
+	}
+	g.saysLeft = saysLeft.MatchString(r.status)
+
+	for _, s := range stays {
+		if s.kind == inOwnHome {
+			g.hasOwnHome = true
+		} else {
+			g.stays = append(g.stays, s)
+		}
+	}
+	if len(stays) == 0 {
+		wanted := &trackedStay{}
+		r.readDates(wanted)
+		g.landing = cmp.Or(g.landing, wanted.nights.From)
+		wanted.nights.From = g.landing
+		r.readLength(wanted)
+		g.wantsTo = wanted.nights.To
+	}
+	g.own = g.own.With(r.ownCells())
+}
+
+// ownCells leaves out empty cells, so that they keep what Settle has.
+func (r *stayReader) ownCells() guests.OwnColumns {
+	var cells guests.OwnColumns
+	for _, own := range r.origin.sheet.own {
+		text := r.row.Cells[own.column]
+		if text == "" || isError(text) || r.row.markup.StrikeOf(own.column) == spreadsheet.WhollyStruck {
+			continue
+		}
+		cell, err := arrivals.CheckCell(guests.Cell{Heading: own.heading, Text: text})
+		switch {
+		case err != nil:
+			r.warn("Settle has left out the cell under “%s”. %s", own.heading, core.Sentence(err))
+		case len(cells) == arrivals.MaxOwnColumns:
+			r.warn("Settle only keeps the first %d of your own columns.", arrivals.MaxOwnColumns)
+		default:
+			cells = append(cells, cell)
+		}
+	}
+	return cells
+}
+
+// completeStays puts a guest's stays in order, gives each its dates, and refuses those that cannot be right.
+func (t *Tracker) completeStays(g *trackedGuest) {
+	if len(g.stays) > 0 && g.stays[0].nights.From.IsZero() { // her landing may be on another sheet
+		g.stays[0].nights.From = g.landing
+	}
+	slices.SortStableFunc(g.stays, func(a, b *trackedStay) int { return cmp.Compare(a.nights.From, b.nights.From) })
+
+	var lastRoom *trackedStay
+	for i, s := range g.stays {
+		if s.nights.To.IsZero() && i+1 < len(g.stays) {
+			s.nights.To = g.stays[i+1].nights.From
+		}
+		switch {
+		case s.nights.From.IsZero():
+			s.refuse("This stay has no first night. Enter the date that they move in, or their landing date.")
+		case s.nights.To.IsZero() && s.hasEnded:
+			s.refuse("The status says that they have left, but this stay has no leaving date. Enter the date.")
+		case s.nights.To.IsZero():
+			s.isOpenEnded = true
+			s.nights.To = max(s.nights.From, t.today) + core.UsualNights
+		case s.nights.To <= s.nights.From:
+			s.refuse("The leaving date must be after the first night (%s).", s.nights.From.Long())
+		case s.nights.Nights() > core.MaxNights:
+			s.refuse("The stay from %s is too long. Check the year of each date.", s.nights)
+		case s.hasEnded && s.nights.To > t.today && i == len(g.stays)-1:
+			s.refuse("The status says that they have left, but the leaving date is %s. Correct the date or the status.", s.nights.To.Long())
+		}
+
+		if s.kind != withHost || s.refusal != "" {
+			continue
+		}
+		if lastRoom != nil && lastRoom.nights.Overlaps(s.nights) {
+			s.refuse("%s already has some of these nights, on %s. Correct the dates or remove one of the rows.", g.name, lastRoom.origin)
+			continue
+		}
+		lastRoom = s
+	}
+}
+
+func (s *trackedStay) refuse(format string, args ...any) {
+	s.refusal = cmp.Or(s.refusal, fmt.Sprintf(format, args...))
+}
+
+// firstDay returns her landing, or else her first night.
+func (g *trackedGuest) firstDay() core.Date {
+	for _, s := range g.stays {
+		if g.landing.IsZero() && !s.nights.From.IsZero() {
+			return s.nights.From
+		}
+	}
+	return g.landing
+}
+
+// lastStay returns nil if she has none with dates.
+func (g *trackedGuest) lastStay() *trackedStay {
+	for _, s := range slices.Backward(g.stays) {
+		if s.nights.Nights() > 0 && !s.nights.From.IsZero() {
+			return s
+		}
+	}
+	return nil
+}
+
+// hasLeft is false for a stay that has only just ended, because she may now have nowhere to sleep.
+func (g *trackedGuest) hasLeft(today core.Date) bool {
+	last := g.lastStay()
+	if last == nil {
+		return g.saysLeft && g.firstDay() < today && len(g.stays) == 0
+	}
+	hasMovedOn := g.saysLeft || g.hasOwnHome || last.nights.To+sameFlight < today
+	return last.nights.To <= today && hasMovedOn && last == g.stays[len(g.stays)-1]
+}
+
+// nightsNeeded is zero if the tracker does not say. A hotel is a stopgap, so its guest still needs a room.
+func (g *trackedGuest) nightsNeeded(today core.Date) int {
+	until := g.wantsTo
+	if last := g.lastStay(); last != nil {
+		until = max(until, last.nights.To)
+		if last.kind == inHotel && !g.hasLeft(today) && !g.hasOwnHome {
+			until += core.UsualNights
+		}
+	}
+	return min(max(0, int(until-g.firstDay())), core.MaxNights)
+}
+
+// isHistory reports whether all her stays are too old to be booked. They are then counted without a record of her.
+func (g *trackedGuest) isHistory(today core.Date) bool {
+	return len(g.stays) > 0 && !slices.ContainsFunc(g.stays, func(s *trackedStay) bool { return !s.isHistory(today) })
+}
+
+func (s *trackedStay) isHistory(today core.Date) bool {
+	return s.kind == withHost && s.refusal == "" && s.nights.From < today-core.MaxNoteAge && s.nights.To <= today
+}
+
+// planGuests makes a dry run of each sheet's guests, as a list of arrivals with one row for each.
+func (t *Tracker) planGuests(ctx context.Context, store Store) error {
+	for _, sheet := range t.sheets {
+		table, m := t.guestsTable(sheet)
+		if len(table.Rows) == 0 {
+			continue
+		}
+		o := ArrivalsBy(t.answers.Reference)
+		o.Mapping, o.Answers, o.tracker = m, t.cellAnswers(), t
+		o.Columns = nil
+		p, err := PlanArrivals(ctx, store, table, o)
+		if err != nil {
+			return err
+		}
+		t.guestPlans = append(t.guestPlans, p)
+		t.takeGuests(sheet, p)
+	}
+	return nil
+}
+
+// guestsTable returns the guests who are first on a sheet. Their other rows fill in its empty cells.
+func (t *Tracker) guestsTable(sheet *trackerSheet) (*Table, Mapping) {
+	m := maps.Clone(sheet.reading.Mapping)
+	maps.DeleteFunc(m, func(key string, _ int) bool { return isStayField(fieldOf(key)) })
+	source := *sheet.table
+	source.Rows, source.LeftOut, source.warnings = nil, nil, nil
+	for _, g := range slices.Concat(t.guests, t.withdrawn) {
+		if g.rows[0].sheet == sheet && !g.isHistory(t.today) {
+			row := *g.rows[0].row
+			row.tracked = g
+			source.Rows = append(source.Rows, row)
+		}
+	}
+	table := source.without(func(column int) bool { return !m.uses(column) })
+
+	keys := []string{landingDate, "name"}
+	for _, other := range t.sheets {
+		keys = append(keys, slices.Sorted(maps.Keys(other.reading.Mapping))...)
+	}
+	for _, key := range keys {
+		if !m.has(key) && !isStayField(fieldOf(key)) && !strings.Contains(key, ":") {
+			m[key] = table.addColumn(storedLabel(ArrivalColumns, key))
+		}
+	}
+	status := table.addColumn("Status")
+
+	for i := range table.Rows {
+		row := &table.Rows[i]
+		t.fillGuestRow(row, m)
+		if row.tracked.isWithdrawn {
+			row.Cells[status] = "Withdrawn"
+		}
+	}
+	return table, m
+}
+
+func (t *Tracker) fillGuestRow(row *Row, m Mapping) {
+	g := row.tracked
+	set := func(key, text string) {
+		if i, ok := m[key]; ok {
+			row.Cells[i] = text
+		}
+	}
+	for _, other := range g.rows[1:] {
+		for key, i := range m {
+			text := other.sheet.reading.Mapping.cell(other.row, key)
+			switch {
+			case kindOfKey[key] == isPerson:
+			case key == "note":
+				row.Cells[i] = written.AddLines(row.Cells[i], text)
+			default:
+				row.Cells[i] = cmp.Or(row.Cells[i], text)
+			}
+		}
+	}
+	if m.cell(row, "trust_ods") == "" {
+		set("trust_ods", t.answers.Org)
+	}
+
+	if g.sharesRow {
+		set("name", g.name)
+		set("given_name", "")
+		set("family_name", "")
+	}
+	if g.isSecond {
+		for _, key := range []string{"ref", "email", "phone"} {
+			set(key, "")
+		}
+	}
+
+	r := g.rows[0].reader()
+	landing, isDated := r.moment(landingDate, r.read.today.AddDate(0, -monthsBack, 0))
+	switch day := g.firstDay(); {
+	case isDated && landing.yearless && landing.timed:
+		set(landingDate, landing.at.Format("2006-01-02 15:04"))
+	case isDated && !landing.yearless, day.IsZero():
+	case isDated || !strings.ContainsAny(r.text(landingDate), "0123456789"):
+		set(landingDate, day.Time().Format(time.DateOnly))
+	}
+}
+
+// completeArrival adds what only a tracker knows to a row's command.
+func (t *Tracker) completeArrival(g *trackedGuest, c *imports.ImportArrival) {
+	c.Facts.Nights = g.nightsNeeded(t.today)
+	c.HasLeft = g.hasLeft(t.today)
+	c.Journey = cmp.Or(c.Journey, &arrivals.ImportedJourney{})
+	c.Journey.Own = g.own
+	c.Journey.OwnHome = g.hasOwnHome && len(g.stays) == 0
+	c.Journey.BeforeSettle = true
+
+	// Her name will not be kept, so only a key can recognise her in the next import.
+	if c.Facts.Import == [16]byte{} && c.Facts.ExpiredBy(t.system, t.today) {
+		facts := fmt.Sprint("tracker ", c.Facts.At.Date(), " ", c.Facts.Nights)
+		if g.imported.Facts.Import == [16]byte{} {
+			t.numbered[facts]++
+		}
+		c.Facts.Import = cmp.Or(g.imported.Facts.Import, importKey(core.AggregateArrival, "", c.Facts.Org, fmt.Sprint(facts, " ", t.numbered[facts])))
+	}
+	g.imported = *c
+}
+
+// keepRecorded stops what was only assumed about a guest from replacing what her record says.
+func (g *trackedGuest) keepRecorded(c *imports.ImportArrival, recorded *core.ArrivalFacts) {
+	if g.landing.IsZero() {
+		c.Facts.At, c.Alias = recorded.At, ""
+		if c.Facts.Nights > 0 {
+			c.Facts.Nights = max(0, c.Facts.Nights+int(g.firstDay()-recorded.At.Date()))
+		}
+	}
+	if last := g.lastStay(); last != nil && last.isOpenEnded {
+		c.Facts.Nights = 0
+	}
+}
+
+// trivialRemarks start the remarks about arrivals that would be true of most rows of a tracker.
+var trivialRemarks = []string{"There is no landing time", "The list gives the profession as"}
+
+// takeGuests copies what a dry run found.
+func (t *Tracker) takeGuests(sheet *trackerSheet, p *Plan) {
+	onLine := map[int][]*trackedGuest{}
+	for _, row := range p.table.Rows {
+		onLine[row.Line] = append(onLine[row.Line], row.tracked)
+	}
+	for _, row := range p.rows {
+		row.tracked.isNew = row.tracked.id.IsZero()
+	}
+	refuse := func(line int, why string) {
+		for _, g := range onLine[line] {
+			if !g.isNew && !g.isWithdrawn {
+				g.refusal = why
+			}
+		}
+	}
+	for _, r := range p.Rejected {
+		refuse(r.Line, r.Reason)
+	}
+	for _, l := range p.LeftOut {
+		refuse(l.Line, "This row was left out: "+l.Why+".")
+	}
+
+	for _, r := range p.Remarks {
+		isTrivial := slices.ContainsFunc(trivialRemarks, func(start string) bool { return strings.HasPrefix(r.Text, start) })
+		if r.Line != 0 && !isTrivial {
+			t.remark(origin{sheet, &Row{Line: r.Line}}, r.Text)
+		}
+	}
+	for _, alike := range p.Alike {
+		t.remark(origin{sheet, &Row{Line: alike.Line}}, alike.String())
+	}
+	for _, text := range p.Cautions {
+		if !strings.Contains(text, "column") {
+			t.note("%s", text)
+		}
+	}
+	t.Changes = append(t.Changes, p.Changes...)
+	t.askAsPlanned(p)
+}

@@ -153,9 +153,11 @@ func TestWithdrawDeclineCancel(t *testing.T) {
 			by := map[string]*markettest.Device{"lead": m.Lead, "host": m.Host, "coordinator": m.Founder}[c.by]
 			by.Do(c.act(id))
 			b := m.Booking(id)
-			if b.State != c.want || b.By != c.side || b.Held.Nights() > 0 || !m.Room(m.RoomID).Free(m.Dates) {
+			if b.State != c.want || b.By != c.side || b.Held.Nights() > 0 {
 				t.Errorf("it is %v by %v and holds %v", b.State, b.By, b.Held)
 			}
+			hostCancelled := c.want == core.StateCancelled && c.side == core.SideHost
+			expect.Equal(t, m.Room(m.RoomID).Free(m.Dates), !hostCancelled)
 			got := b.Trail[len(b.Trail)-1]
 			expect.Equal(t, got.What, c.trail)
 			expect.Equal(t, got.By, by.Person)

@@ -21,10 +21,11 @@ func (x *correcting) bookAgain(r *core.Room, old *core.Booking) error {
 			return err
 		}
 	}
-	if x.Agreed && blocksNights(old) && rooms.KeptBy(r, x.batch.Actor().Device) { // this computer blocked them
-		x.batch.Take(rooms.CalendarDrafts(x.batch, r, []core.Range{old.Dates}, true))
+	v := released{View: x.batch, booking: old.ID}
+	if x.Agreed && rooms.IsWithdrawn(old) {
+		v.unblocked = rooms.StillBlocked(r, []core.Range{old.Dates})
+		x.batch.Take(unblockDrafts(x.batch, r, v.unblocked))
 	}
-	v := released{x.batch, old.ID}
 	drafts, err := x.requestAgain(v, r, old, nights)
 	if err != nil {
 		return err
@@ -48,6 +49,14 @@ func (x *correcting) bookAgain(r *core.Room, old *core.Booking) error {
 		x.batch.Take([]core.Draft{movedIn(r.ID, request, nights.From)})
 	}
 	return nil
+}
+
+// unblockDrafts opens nights at once on the keeper, so that it can accept in the same command. Elsewhere it asks the keeper.
+func unblockDrafts(v command.View, r *core.Room, nights []core.Range) []core.Draft {
+	if rooms.KeptBy(r, v.Actor().Device) {
+		return rooms.CalendarDrafts(v, r, nights, true)
+	}
+	return rooms.WithholdDrafts(v, r, nights, true)
 }
 
 func (x *correcting) requestAgain(v command.View, r *core.Room, old *core.Booking, nights core.Range) ([]core.Draft, error) {
@@ -116,7 +125,8 @@ func (x *correcting) agreeAgain(v command.View, id core.ID, nights core.Range) e
 // released shows a booking's nights as free. A keeper that has not heard of its end releases them before it answers.
 type released struct {
 	command.View
-	booking core.ID
+	booking   core.ID
+	unblocked []core.Range // the keeper has been asked to open these, and also does that first
 }
 
 func (v released) Unwrap() command.View { return v.View }
@@ -138,5 +148,9 @@ func (v released) without(r *core.Room, err error) (*core.Room, error) {
 	}
 	free := *r
 	free.Bookings = slices.DeleteFunc(slices.Clone(r.Bookings), func(b *core.Booking) bool { return b.ID == v.booking })
+	free.Blocks = nil
+	for _, nights := range core.SubtractRanges(rooms.BlockedNights(r), v.unblocked) {
+		free.Blocks = append(free.Blocks, core.Block{Range: nights})
+	}
 	return &free, nil
 }

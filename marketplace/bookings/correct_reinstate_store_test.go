@@ -27,3 +27,14 @@ func TestReinstatingABookingUnblocksItsNights(t *testing.T) {
 		})
 	}
 }
+
+func TestReinstatingUnblocksNightsThatAnotherComputerBlocked(t *testing.T) {
+	p := storetest.NewPlan(t)
+	p.Do(p.Founder, bookings.CancelBooking{Booking: p.Booking, Side: core.SideHost, Reason: core.ReasonPlansChanged})
+	expect.Len(t, blockedIn(p), 1)
+
+	p.Do(p.Founder, bookings.CorrectBooking{Booking: p.Booking, Reinstate: true, Agreed: true})
+	expect.Len(t, blockedIn(p), 0)
+	p.Booking = p.Stay(p.Lead).Fold.Corrected.ReinstatedAs
+	expect.Equal(t, p.Stay(p.Lead).State, core.StateConfirmed)
+}

@@ -55,18 +55,14 @@ func KeeperDuties(r *core.Room, device core.DeviceID, now core.Instant) []core.D
 	return nil
 }
 
-// blockDue blocks the nights that a host's side cancelled because they are not available. It goes with their release, so
-// no computer sees them as free, whichever one cancelled.
+// blockDue blocks the nights that a host's side cancelled. It goes with their release, so no computer sees them as
+// free, whichever one cancelled.
 func blockDue(r *core.Room, b *core.Booking, today core.Date) []core.Draft {
 	nights := core.Range{From: max(b.Held.From, today), To: b.Held.To}
-	if !blocksNights(b) || nights.Nights() <= 0 {
+	if !rooms.IsWithdrawn(b) || ReturnsNights(r, b) || nights.Nights() <= 0 {
 		return nil
 	}
 	return []core.Draft{{Subject: r.ID, Fact: &core.KeeperBlocked{Ranges: []core.Range{nights}}}}
-}
-
-func blocksNights(b *core.Booking) bool {
-	return b.State == core.StateCancelled && b.By == core.SideHost && b.Reason == core.ReasonDatesNoLongerFree && b.Corrected.ReinstatedAs.IsZero()
 }
 
 // answerDue answers a consent or an agreed change that waits for the keeper. It declines a consent whose nights are

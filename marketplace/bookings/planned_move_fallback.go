@@ -20,6 +20,11 @@ func madeWayFor(r *core.Room, request *core.Booking) *core.Booking {
 	return nil
 }
 
+// ReturnsNights reports whether ending a request gives its nights back to such a stay, so that they must not be blocked.
+func ReturnsNights(r *core.Room, request *core.Booking) bool {
+	return request.ConfirmedAt.IsZero() && madeWayFor(r, request) != nil
+}
+
 // confirmBy returns when an acceptance expires. One that continues a stay lasts for as long as its details are kept.
 func confirmBy(r *core.Room, request *core.Booking, now core.Instant) core.Instant {
 	if madeWayFor(r, request) != nil {

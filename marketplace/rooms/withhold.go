@@ -1,6 +1,8 @@
 package rooms
 
 import (
+	"slices"
+
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
@@ -51,10 +53,30 @@ func PauseForHost(v command.View, r *core.Room, isUndone bool) ([]core.Draft, er
 	return []core.Draft{{Fact: &core.RoomWithheld{Room: r.ID, Undone: isUndone}}}, nil
 }
 
+// IsWithdrawn reports whether the host's side cancelled a booking, which blocks its nights whatever the reason.
+func IsWithdrawn(b *core.Booking) bool {
+	isReinstated := !b.Corrected.ReinstatedAs.IsZero()
+	return b.State == core.StateCancelled && b.By == core.SideHost && !isReinstated
+}
+
+// Withholdings returns what leads have taken away for the host, including the bookings that they cancelled for her.
+func Withholdings(r *core.Room) []core.Withholding {
+	all := slices.Clone(r.Withheld)
+	for _, b := range r.Bookings {
+		if !IsWithdrawn(b) {
+			continue
+		}
+		if end := b.Ending(); end.By != r.Facts.Host {
+			all = append(all, core.Withholding{Ref: end.Ref, By: end.By, At: end.At, Nights: []core.Range{b.Dates}})
+		}
+	}
+	return all
+}
+
 // WithheldNights returns the nights that a lead has blocked for the host, and that are still blocked.
 func WithheldNights(r *core.Room) []core.Range {
 	var byLeads []core.Range
-	for _, w := range r.Withheld {
+	for _, w := range Withholdings(r) {
 		byLeads = append(byLeads, w.Nights...)
 	}
 	return StillBlocked(r, byLeads)

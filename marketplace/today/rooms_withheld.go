@@ -26,7 +26,7 @@ func (r *reader) findRoomNews() {
 }
 
 func (r *reader) findWithholding(room *core.Room) {
-	for _, w := range room.Withheld {
+	for _, w := range rooms.Withholdings(room) {
 		isPause := len(w.Nights) == 0
 		stillBlocked := rooms.StillBlocked(room, w.Nights)
 		stillPaused := isPause && room.IsPausedForHost() && w.At >= room.MovedAt

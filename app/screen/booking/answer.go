@@ -133,7 +133,7 @@ func (s *screen) release() {
 func (s *screen) cancel() {
 	choose, why := reasonField("Reason", whoSeesReason, guestReasons)
 	side := s.b.Side
-	outcome := xwidget.NewText(xwidget.Body, s.cancelling(side, false))
+	outcome := xwidget.NewText(xwidget.Body, s.cancelling(side))
 	explainSafety := s.explainSafety(choose, why, func() core.Side {
 		if side == core.SideHost {
 			return core.SideGuest
@@ -142,7 +142,7 @@ func (s *screen) cancel() {
 	})
 	explain := func() {
 		if !s.b.Fold.ArrivalOverdue(s.today()) {
-			outcome.SetContent(s.cancelling(side, choose.Value() == core.ReasonDatesNoLongerFree.String()))
+			outcome.SetContent(s.cancelling(side))
 		}
 		explainSafety()
 	}
@@ -206,11 +206,12 @@ func (s *screen) withDeposit(text string) string {
 
 const blocksNights = "These nights will be blocked in the room’s calendar, so that nobody is offered them."
 
-// cancelling says what a cancellation by one side means. unavailable is whether the reason is that the dates are.
-func (s *screen) cancelling(by core.Side, unavailable bool) string {
+// cancelling says what a cancellation by one side means.
+func (s *screen) cancelling(by core.Side) string {
 	text := "The nights will become available for other guests."
-	if unavailable && s.b.State != core.StateConflict { // which holds none
-		text = blocksNights
+	holdsNights := s.b.State != core.StateConflict
+	if by == core.SideHost && holdsNights && !bookings.ReturnsNights(&s.b.room.Room, &s.b.Fold) {
+		text = blocksNights + " Open the room to unblock them, or to pause the listing if it will take no more guests."
 	}
 	text = s.withDeposit(text)
 	if n := int(s.b.Dates.From - s.today()); n < 0 || n > 14 || s.b.Clearance.Stopped {

@@ -10,6 +10,7 @@ import (
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms"
 )
 
 func TestNightsAreChosenInTheCalendar(t *testing.T) {
@@ -50,6 +51,9 @@ func TestNightsThatTheHostGaveUpAreNotShownAsAvailable(t *testing.T) {
 	q := newQuietRoom(t)
 	booking := q.Book(q.id, q.ngozi, fortnight.From-q.Today())
 	q.Do(q.host, bookings.CancelBooking{Booking: booking, Reason: core.ReasonHostUnavailable})
+	uitest.Lacks(t, q.open(q.route()).Page(), "Available on these nights")
+
+	q.Do(q.host, rooms.OpenDates{Room: q.id, Ranges: []core.Range{q.Booking(booking).Dates}})
 	page := q.open(q.route()).Page()
 	uitest.Wants(t, page, "Host may be unavailable")
 	uitest.Lacks(t, page, "Available on these nights")

@@ -194,6 +194,11 @@ func CommandLine(c command.Command) string {
 		return ShellLine("keeper", ShortID(c.Room), "--take-over")
 	case volunteers.TakeOffer:
 		return ShellLine("keeper", ShortID(c.Offer), "--take-over")
+	case rooms.OpenDates:
+		if len(c.Ranges) != 1 {
+			return ShellLine("listing open", ShortID(c.Room), "--from DATE --to DATE")
+		}
+		return ShellLine("listing open", ShortID(c.Room), dateFlag("from", c.Ranges[0].From), dateFlag("to", c.Ranges[0].To))
 	case rooms.SetListingState:
 		if c.To == core.RoomPaused {
 			return ShellLine("listing pause", ShortID(c.Room))

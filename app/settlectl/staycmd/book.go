@@ -9,6 +9,7 @@ import (
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/history"
+	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -22,7 +23,7 @@ type BookCmd struct {
 	Choice    bookChoiceCmd    `cmd:"" help:"Record whether the guest agreed to the room after seeing it. The host never sees this."`
 	Confirm   bookConfirmCmd   `cmd:"" help:"Confirm a booking as the lead. The room is then booked and you can see the address."`
 	Withdraw  bookWithdrawCmd  `cmd:"" help:"Withdraw a request."`
-	Cancel    bookCancelCmd    `cmd:"" help:"Cancel a booking for all its guests before they arrive."`
+	Cancel    bookCancelCmd    `cmd:"" help:"Cancel a booking for all its guests before they arrive. If the host cancels, the nights are blocked."`
 	Release   bookReleaseCmd   `cmd:"" help:"Release the held nights if a booking was not confirmed in time."`
 	Arrived   bookArrivedCmd   `cmd:"" help:"Record that the guest has arrived."`
 	Left      bookLeftCmd      `cmd:"" help:"Record that the guest has left, either as planned or early."`
@@ -61,8 +62,29 @@ func (b *bookingArg) act(e *cli.Env, command func(s *sqlite.Store, id core.ID) (
 		if err := remindOfDeposit(e, s, id, c); err != nil {
 			return err
 		}
+		if err := sayIfBlocked(e, s, id, c); err != nil {
+			return err
+		}
 		return printBookingState(e, s, id, "")
 	})
+}
+
+// sayIfBlocked says how to get back the nights that a host's cancellation blocks.
+func sayIfBlocked(e *cli.Env, s *sqlite.Store, id core.ID, done command.Command) error {
+	if _, isCancellation := done.(bookings.CancelBooking); !isCancellation {
+		return nil
+	}
+	b, err := s.BookingDetail(e.Ctx, id)
+	if err != nil || !rooms.IsWithdrawn(&b.Fold) {
+		return err
+	}
+	room, err := s.RoomDetail(e.Ctx, b.Room)
+	if err != nil || bookings.ReturnsNights(&room.Room, &b.Fold) {
+		return err
+	}
+	unblock := rooms.OpenDates{Room: b.Room, Ranges: []core.Range{b.Dates}}
+	e.Say("Nobody will be offered these nights. To make them available, run: %s", cli.CommandLine(unblock))
+	return nil
 }
 
 // simply is act for a command that needs nothing but the booking.

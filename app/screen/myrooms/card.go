@@ -17,6 +17,7 @@ import (
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/plural"
+	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/rooms"
@@ -26,18 +27,18 @@ import (
 var listingTasks = []core.TaskKind{command.TaskCompleteRoom, command.TaskReprice, command.TaskReconfirm, "finish_offer"}
 
 // roomCard shows a room's photo, rent and state, and what it lacks.
-func (s *hosting) roomCard(p *cards.OwnPage, r rooms.RoomRow, note string, only bool) fyne.CanvasObject {
+func (s *hosting) roomCard(p *cards.OwnPage, r rooms.RoomRow, m *listData) fyne.CanvasObject {
 	price := "Rent not set"
 	if r.Week > 0 {
 		price = r.Week.Week()
 	}
 	words := xwidget.VBox(look.Space4, xwidget.NewText(xwidget.Strong, r.Title),
 		xwidget.Flow(look.Space8, append([]fyne.CanvasObject{xwidget.NewText(xwidget.Body, price)}, tags(r)...)...))
-	if note != "" {
+	if note := m.notes[r.Room]; note != "" {
 		words.Add(xwidget.NewText(xwidget.Caption, note))
 	}
 	if !s.isOwn(r) {
-		words.Add(xwidget.NewText(xwidget.Muted, s.whereAndWhose(r)+"\n"+next(r)))
+		words.Add(xwidget.NewText(xwidget.Muted, s.whereAndWhose(r)+"\n"+whoStays(s.desk.Now(), r, m.booked[r.Room])))
 	}
 	buttons := xwidget.VBox(look.Space8)
 	add := func(label string, act func()) {
@@ -51,7 +52,7 @@ func (s *hosting) roomCard(p *cards.OwnPage, r rooms.RoomRow, note string, only 
 		}
 	}
 	add("View room and calendar", func() { s.desk.Go(ui.ToID(ui.PageMyRooms, r.Room)) })
-	return parts.Card(s.picture(r, only), words, cards.OptionalText(xwidget.Body, lack), buttons)
+	return parts.Card(s.picture(r, len(m.rooms) == 1), words, cards.OptionalText(xwidget.Body, lack), buttons)
 }
 
 // readRoomNotes says, for each of the user's own rooms, who can stay and when the host is next away or has blocked it.
@@ -155,11 +156,49 @@ func (s *hosting) verb(r rooms.RoomRow) (string, func()) {
 	return "", nil
 }
 
-// next says who comes next.
-func next(r rooms.RoomRow) string {
+// readBooked returns the agreed bookings in each room that is not the user's own, the soonest first. The store only gives
+// the names that the user may read.
+func (s *hosting) readBooked(ctx context.Context, rooms []rooms.RoomRow) (map[core.ID][]bookings.BookingRow, error) {
+	agreed := []core.BookingState{core.StateAccepted, core.StateConfirmed, core.StateArrived}
+	booked := map[core.ID][]bookings.BookingRow{}
+	for _, r := range rooms {
+		if s.isOwn(r) || r.Open == 0 {
+			continue
+		}
+		rows, err := s.data.Bookings(ctx, bookings.BookingFilter{Room: r.Room, States: agreed, Sort: "dates"})
+		if err != nil {
+			return nil, err
+		}
+		booked[r.Room] = rows
+	}
+	return booked, nil
+}
+
+// whoStays says who is in a room, and who comes next.
+func whoStays(now time.Time, r rooms.RoomRow, booked []bookings.BookingRow) string {
+	var lines []string
+	var next string
+	for _, b := range booked {
+		who, isOver := cmp.Or(b.Sharers, standing.GuestName(b)), b.Dates.To < core.DateOf(now)
+		switch {
+		case b.State == core.StateArrived && isOver:
+			lines = append(lines, who+" was due to leave on "+cards.ShortDay(now, b.Dates.To))
+		case b.State == core.StateArrived:
+			lines = append(lines, who+", until "+cards.ShortDay(now, b.Dates.To))
+		case isOver || next != "":
+		case b.State == core.StateAccepted:
+			next = "Next: " + who + ", from " + cards.ShortDay(now, b.Dates.From) + " (not confirmed yet)"
+		default:
+			next = "Next: " + who + ", from " + cards.ShortDay(now, b.Dates.From)
+		}
+	}
+	if next != "" {
+		lines = append(lines, next)
+	}
+
 	switch {
-	case !r.NextFrom.IsZero():
-		return "The next booking starts on " + r.NextFrom.Long() + "."
+	case len(lines) > 0:
+		return strings.Join(lines, "\n")
 	case r.Open > 0:
 		return plural.Count(r.Open, "active booking or request", "active bookings or requests") + "."
 	}

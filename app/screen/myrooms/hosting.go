@@ -58,6 +58,7 @@ type listData struct {
 	counts           [len(subsets)]int
 	orgs             members.OrgNames
 	requests         []request
+	booked           map[core.ID][]bookings.BookingRow // by room
 
 	// The rest is the user's own.
 	contact  members.ContactDetails
@@ -84,6 +85,9 @@ func (s *hosting) get(ctx context.Context, me command.Me) (m listData, err error
 		}
 	}
 	if m.notes, err = s.readRoomNotes(ctx, m.rooms, me.Person); err != nil {
+		return m, err
+	}
+	if m.booked, err = s.readBooked(ctx, m.rooms); err != nil {
 		return m, err
 	}
 	if m.approval, err = safety.ReadAll(ctx, s.data, forms.OwnApproval); err != nil {
@@ -119,7 +123,7 @@ func (s *hosting) addTo(p *cards.OwnPage, m listData) {
 		p.Rest = append(p.Rest, s.moneyCard(m.money))
 	}
 	for _, r := range m.rooms {
-		p.Offers = append(p.Offers, s.roomCard(p, r, m.notes[r.Room], len(m.rooms) == 1))
+		p.Offers = append(p.Offers, s.roomCard(p, r, &m))
 	}
 	if n := m.counts[allRooms]; n > len(m.rooms) {
 		p.Folds = append(p.Folds, xwidget.NewLink("View all "+plural.Count(n, "room", "rooms"), func() { s.desk.Go(ui.To(ui.PageMyRooms)) }))

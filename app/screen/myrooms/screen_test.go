@@ -148,7 +148,7 @@ func TestALeadSeesRoomsAndWhatTheyLack(t *testing.T) {
 	s.LowerCap()
 
 	d := open(s, s.Founder, all)
-	uitest.Wants(t, cardWith(d, "Quiet room"), "£100.00 a week", "GU2, Guildford", "The next booking starts on 21 August 2027.")
+	uitest.Wants(t, cardWith(d, "Quiet room"), "£100.00 a week", "GU2, Guildford", "Next: Amara Example, from 21 August")
 	uitest.Wants(t, cardWith(d, "Attic with a view"), "Over the cap", "The rent cap is now £104.63 a week.")
 	uitest.Wants(t, cardWith(d, "Box room"), "until it is confirmed as available")
 	uitest.Wants(t, cardWith(d, "Garden room"), "Rent not set")
@@ -157,6 +157,39 @@ func TestALeadSeesRoomsAndWhatTheyLack(t *testing.T) {
 	expect.Equal(t, d.Routes, []ui.Route{ui.ToID(ui.PageListRoom, dear).Set("step", "price"), pageOf(booked)})
 	uitest.Press(t, d, "Confirm it is available")
 	expect.Equal(t, s.Listing(lapsed).StateNow, core.RoomLive)
+}
+
+func TestARoomsCardNamesItsGuestForThoseWhoMaySeeTheName(t *testing.T) {
+	s := smallscheme.New(t)
+	stranger := s.Join("Otto Other", "RTP", core.RoleLead)
+	room := s.Room(s.Member("Nora Field"), titled("Attic"))
+	s.MoveIn(room, s.Guest("Anjali", 1))
+	s.Book(room, s.Guest("Blessing", 30), 30)
+	card := func() fyne.CanvasObject { return cardWith(open(s, s.Founder, all), "Attic") }
+	uitest.Wants(t, card(), "Anjali Example, until 3 February", "Next: Blessing Example, from 12 February")
+
+	// The store decides who may read a name, so another trust's lead gets none even if the room is on their page.
+	d := s.Desk(stranger)
+	d.Put(myrooms.New(d, withRoomsOf{stranger.Store, s.Founder.Store}, all))
+	uitest.Wants(t, cardWith(d, "Attic"), "until 3 February")
+	uitest.Lacks(t, d.Page(), "Anjali", "Blessing")
+
+	s.Now = s.Now.AddDate(0, 0, 22)
+	uitest.Wants(t, card(), "Anjali Example was due to leave on 3 February")
+}
+
+// withRoomsOf lists someone else's rooms as the reader's.
+type withRoomsOf struct {
+	*sqlite.Store
+	manager *sqlite.Store
+}
+
+func (s withRoomsOf) Rooms(ctx context.Context, f rooms.RoomFilter) ([]rooms.RoomRow, error) {
+	return s.manager.Rooms(ctx, f)
+}
+
+func (s withRoomsOf) CountRooms(ctx context.Context, f rooms.RoomFilter) (int, error) {
+	return s.manager.CountRooms(ctx, f)
 }
 
 // A route without a step opens every step that lacks an answer. An emailed offer also lacks its address.

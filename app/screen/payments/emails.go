@@ -12,6 +12,7 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/plural"
+	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/notice/thanks"
 	"settle.example/settle/marketplace/payment"
@@ -53,15 +54,21 @@ func (s *screen) offerEmails(m *payment.Month, exported *listFile) {
 		rows := []fyne.CanvasObject{s.financeRow(m, exported), xwidget.NewText(xwidget.Muted, about)}
 		// Those without an email come first, so that a long list cannot hide them.
 		slices.SortStableFunc(all, func(x, y thanks.RentEmail) int { return min(len(x.Draft.To), 1) - min(len(y.Draft.To), 1) })
+		var closeDialog func()
+		showAgain := func(command.Receipt) {
+			closeDialog()
+			s.offerEmails(m, exported)
+		}
 		for i := range all {
-			rows = append(rows, emailRow(&all[i]))
+			rows = append(rows, s.emailRow(&all[i], showAgain))
 		}
 		rows = append(rows, xwidget.NewText(xwidget.Muted, "The emails name the guests. In NHSmail, make sure that each subject has [secure]."))
-		s.desk.Dialog("Email finance and the hosts", xwidget.VBox(look.Space8, xwidget.Ruled(rows...).Objects...), verbs...)
+		closeDialog = s.desk.Dialog("Email finance and the hosts", xwidget.VBox(look.Space8, xwidget.Ruled(rows...).Objects...), verbs...)
 	})
 }
 
-func emailRow(e *thanks.RentEmail) fyne.CanvasObject {
+// emailRow calls told once the user has recorded that the host knows of a departure.
+func (s *screen) emailRow(e *thanks.RentEmail, told func(command.Receipt)) fyne.CanvasObject {
 	detail, tag := e.Summary(), ""
 	if e.LeftOut != "" {
 		detail, tag = e.LeftOut, "Left out"
@@ -69,6 +76,11 @@ func emailRow(e *thanks.RentEmail) fyne.CanvasObject {
 		detail, tag = strings.TrimSuffix(detail+" · "+e.Phone, " · "), "No email"
 	}
 	words := xwidget.VBox(0, xwidget.NewText(xwidget.Strong, e.Name), xwidget.NewText(xwidget.Muted, detail))
+	for _, departure := range e.Untold {
+		record := func() { s.desk.Act(departure.Told.Do, "You have recorded that you told "+e.Name+".", told) }
+		words.Add(xwidget.NewText(xwidget.Muted, departure.Words()))
+		words.Add(xwidget.Row(0, ui.CompactButton(xwidget.Secondary, departure.Told.Label, record)))
+	}
 	if tag == "" {
 		return words
 	}

@@ -17,6 +17,7 @@ import (
 	"settle.example/settle/marketplace/imports"
 	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/safety"
+	"settle.example/settle/marketplace/sqlite/storetest"
 )
 
 // hostedForAWeek returns a scheme whose trust owes £70 to each of 3 hosts. Hazel has no email address.
@@ -94,4 +95,22 @@ func contentOf(t *testing.T, path string) string {
 	content, err := os.ReadFile(path)
 	expect.NoError(t, err)
 	return string(content)
+}
+
+func TestAHostWhoHasBeenToldOfADepartureGetsTheirRentEmail(t *testing.T) {
+	s, _ := hostedForAWeek(t)
+	stay := storetest.Must(s.Founder.Bookings(t.Context(), bookings.BookingFilter{Text: "Priya"}))[0]
+	s.Do(s.Founder, bookings.MarkLeft{Booking: stay.Booking, On: stay.Dates.To - 2})
+	d, _ := s.open(january.Set("do", "export"))
+	d.Pick = filepath.Join(t.TempDir(), "rent.xlsx")
+	d.Dialogs[0].Verbs[1].Do()
+	offer := d.Dialogs[1]
+	uitest.Wants(t, offer.Content, "Left out", "left on 10 January 2027", "Check that it is safe to tell them", "I have told them")
+	expect.Equal(t, offer.Verbs[1].Text, "Email 1 host")
+
+	uitest.Button(offer.Content, "I have told them").OnTapped()
+	expect.Equal(t, d.Dialogs[1].Closed, true)
+	uitest.Lacks(t, d.Dialogs[2].Content, "Left out")
+	uitest.Wants(t, d.Dialogs[2].Content, "has been exported")
+	expect.Equal(t, d.Dialogs[2].Verbs[1].Text, "Email 2 hosts")
 }

@@ -18,6 +18,8 @@ type rentEmailOut struct {
 	To        string `json:"to,omitempty"`
 	File      string `json:"file,omitempty"`
 	LeftOut   string `json:"left_out,omitempty"`
+
+	Ways []cli.WayOut `json:"ways,omitempty"`
 }
 
 // saveDrafts reads the month again, because it may just have been exported.
@@ -57,6 +59,11 @@ func (c *OwedCmd) saveDrafts(e *cli.Env, s *sqlite.Store, shown *payment.Month) 
 			e.Say("No rent email for %s. %s", cli.OneLine(row.Host), cli.OneLine(row.LeftOut))
 		} else if email.Draft.Outside {
 			e.Warn(email.Draft.Caution())
+		}
+		for _, departure := range email.Untold {
+			way := cli.WayOut{Label: departure.Told.Label, Line: cli.CommandLine(departure.Told.Do)}
+			e.Say("%s Once you have told them, run: %s", departure.Words(), way.Line)
+			row.Ways = append(row.Ways, way)
 		}
 		out = append(out, row)
 	}

@@ -26,6 +26,19 @@ type RentEmail struct {
 	Draft   notice.Draft // its To is empty if they cannot be emailed
 	Phone   string
 	LeftOut string // why there is no draft; empty if there is one
+
+	Untold []UntoldDeparture // that they must hear of first, because the email would reveal it
+}
+
+// UntoldDeparture is a guest's early departure that no lead has told the host of.
+type UntoldDeparture struct {
+	On   core.Date
+	Told command.Way // records that a lead now has
+}
+
+// Words gives the date, and what to check before telling the host.
+func (d UntoldDeparture) Words() string {
+	return "A guest left on " + d.On.Long() + ". " + notice.CheckSafeToTell
 }
 
 // Summary returns words such as "£257.14 for 12 nights".
@@ -121,7 +134,8 @@ func isUntold(a *notice.Agreement) bool { return a.LeftEarly && a.Departure.IsSi
 type rentReader struct {
 	agreements map[core.ID]*notice.Agreement
 	news       *probable.News
-	obstacles  map[core.ID]string // by each ID that can stand for a host
+	obstacles  map[core.ID]string            // by each ID that can stand for a host
+	untold     map[core.ID][]UntoldDeparture // in the same way
 }
 
 // asHeard adds each stay's leaving date and deposit.
@@ -168,7 +182,7 @@ func (r *rentReader) readObstacles(v command.View) error {
 			reasons[booking] = "They have not been told that a guest has left."
 		}
 	}
-	r.obstacles = map[core.ID]string{}
+	r.obstacles, r.untold = map[core.ID]string{}, map[core.ID][]UntoldDeparture{}
 	for booking, reason := range reasons {
 		room, err := v.RoomOfBooking(booking)
 		if core.CodeOf(err) == core.NotFound {
@@ -178,45 +192,64 @@ func (r *rentReader) readObstacles(v command.View) error {
 		}
 		for _, id := range []core.ID{merges.Kept(room.HostPerson()), room.Facts.Home, room.ID} {
 			r.obstacles[id] = max(r.obstacles[id], reason) // always the same one of several
+			if a := r.agreements[booking]; a != nil && isUntold(a) {
+				r.untold[id] = append(r.untold[id], r.departureFrom(a))
+			}
 		}
 	}
 	return nil
 }
 
-func (r *rentReader) whyLeftOut(v command.View, s *payment.Statement) (string, error) {
+func (r *rentReader) departureFrom(a *notice.Agreement) UntoldDeparture {
+	return UntoldDeparture{On: a.Departure.On, Told: command.Way{Label: "I have told them", Do: a.Told(r.news.Now)}}
+}
+
+func isStopped(v command.View, s *payment.Statement) (bool, error) {
 	for _, stay := range s.Stays {
 		room, err := v.RoomOfBooking(stay.Booking)
 		if err != nil {
-			return "", err
+			return false, err
 		}
 		clearance, err := command.RoomClearance(v, room)
-		if err != nil {
-			return "", err
-		}
-		if clearance.Stopped {
-			return "Placements with them have been stopped.", nil
+		if err != nil || clearance.Stopped {
+			return clearance.Stopped, err
 		}
 	}
+	return false, nil
+}
+
+func (r *rentReader) whyLeftOut(s *payment.Statement) string {
 	isUnknown := func(stay payment.StatedStay) bool { return r.agreements[stay.Booking] == nil }
 	switch {
 	case r.obstacles[s.ID] != "":
-		return r.obstacles[s.ID], nil
+		return r.obstacles[s.ID]
 	case r.news.WordFrom(s.ID) != nil:
-		return "An email from them needs following up.", nil
+		return "An email from them needs following up."
 	case s.LacksStay:
-		return "One of their stays is not on the list.", nil
+		return "One of their stays is not on the list."
 	case s.NewHost:
-		return "Their room now has another host.", nil
+		return "Their room now has another host."
 	case slices.ContainsFunc(s.Stays, isUnknown):
-		return "Settle does not email former members.", nil
+		return "Settle does not email former members."
 	}
-	return "", nil
+	return ""
 }
 
-func (r *rentReader) draft(v command.View, e *RentEmail) (err error) {
-	if e.LeftOut, err = r.whyLeftOut(v, &e.Statement); err != nil || e.LeftOut != "" {
+func (r *rentReader) draft(v command.View, e *RentEmail) error {
+	stopped, err := isStopped(v, &e.Statement)
+	if err != nil {
 		return err
 	}
+	if stopped {
+		e.LeftOut = "Placements with them have been stopped."
+		return nil
+	}
+	if e.LeftOut = r.whyLeftOut(&e.Statement); e.LeftOut != "" {
+		e.Untold = r.untold[e.ID]
+		slices.SortFunc(e.Untold, func(x, y UntoldDeparture) int { return cmp.Compare(x.On, y.On) })
+		return nil
+	}
+
 	a := *r.agreements[e.Stays[0].Booking]
 	if me := v.Actor().Person; a.Lead != me { // the writer signs it
 		contact, err := members.ContactOf(v, me)

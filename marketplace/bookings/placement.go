@@ -19,6 +19,8 @@ type Party struct {
 	Needs    core.Needs
 	// Workplaces are where they have to get to. See [Party.Locate].
 	Workplaces []assets.Place
+	// MayMindPets is set if a note about one of them suggests it. See [rooms.MayMindPets].
+	MayMindPets bool
 
 	mayHaveMen bool // someone is not known to be able to have a room for women
 	hasMen     bool // someone is known not to be
@@ -38,6 +40,7 @@ func PartyOf(rows ...*guests.ArrivalRow) (p Party) {
 		p.traceable = p.traceable || g.Traceable
 		p.reported = p.reported || g.Reported
 		p.otherNeeds = p.otherNeeds || len(guests.OtherNeeds(g.Personal)) > 0
+		p.MayMindPets = p.MayMindPets || rooms.MayMindPets(g.Personal.Note)
 		p.notes = append(p.notes, g.Personal.Notes()...)
 		p.jobs = append(p.jobs, job{g.Org, g.Site})
 	}
@@ -251,14 +254,21 @@ func (p *Placement) checkQuestions() rooms.Findings {
 	if p.Household.Pets != "" { // there is nothing to ask
 		open &^= core.NeedNoPets
 	}
-	found := rooms.Noted.If(p.Party.otherNeeds) | rooms.Remarked.If(len(p.Party.notes) > 0 && !p.Party.otherNeeds) |
-		rooms.SometimesFree.If(p.Household.Availability != "") |
+	found := p.checkNotes() | rooms.SometimesFree.If(p.Household.Availability != "") |
 		rooms.AskKitchen.If(open&(core.NeedVegetarianKitchen|core.NeedHalalKitchen) != 0 && !f.Features.Has(core.Kitchen))
 	for _, c := range guests.NeedCautions {
 		found |= c.Code.If(open&c.Need != 0)
 		open &^= c.Need
 	}
 	return found | rooms.AskOther.If(open != 0)
+}
+
+// checkNotes tells a note that may rule the room out from one that is only worth reading.
+func (p *Placement) checkNotes() rooms.Findings {
+	mayClash := p.Party.MayMindPets && p.Household.Pets != ""
+	isKnownToClash := p.Party.Needs&core.NeedNoPets != 0 // which is HasPets
+	isNeed := p.Party.otherNeeds || mayClash
+	return rooms.NotedPets.If(mayClash && !isKnownToClash) | rooms.Noted.If(isNeed) | rooms.Remarked.If(len(p.Party.notes) > 0 && !isNeed)
 }
 
 // Locate looks up the guests' workplaces. Until then, a placement finds nothing about their journeys.

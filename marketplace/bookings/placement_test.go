@@ -135,6 +135,10 @@ func TestPlacementFindings(t *testing.T) {
 		{"an hour to work", works(0.05, core.Commute{Site: "H", By: "bus", Minutes: 60}), 0},
 		{"over an hour to work", works(0.01, core.Commute{Site: "H", By: "bus", Minutes: 65}), rooms.LongJourney},
 		{"a journey to another hospital", works(0.05, core.Commute{Site: "X", By: "bus", Minutes: 10}), rooms.UncheckedJourney},
+		{"an allergy and a cat", func(p *bookings.Placement) {
+			p.Party = bookings.PartyOf(&guests.ArrivalRow{Personal: core.Personal{Note: "Allergic to cats"}})
+			p.Household.Pets = "A cat"
+		}, rooms.NoteFindings},
 		{"a note", func(p *bookings.Placement) {
 			p.Party = bookings.PartyOf(&guests.ArrivalRow{Personal: core.Personal{Note: "Needs: a cot"}})
 		}, rooms.Noted},

@@ -179,6 +179,7 @@ var fixedCautions = map[rooms.Findings]string{
 	rooms.NotLeft:        "Nobody has recorded that the last guest left. Check that the room is empty.",
 	rooms.Declined:       "The host declined another request for some of these nights.",
 	rooms.WomenOnly:      "This home is for women only. Check that everyone in the booking is a woman.",
+	rooms.NotedPets:      "This home has a pet, and the guest’s note mentions animals or an allergy. Ask the guest first.",
 	rooms.SharedBathroom: "The guest needs their own bathroom, but this room’s bathroom is shared.",
 	rooms.MaybeSameBed: "This host has another listing that may be the same bed, and it is booked on some of these nights. " +
 		"Ask the host whether they have 2 beds.",

@@ -41,9 +41,23 @@ func (c *checker) requesting(drafts []core.Draft) error {
 		return err
 	}
 	unsent := &core.Booking{Facts: request.Facts, Dates: request.Facts.Dates}
-	doubts, err := bookings.CautionsAbout(c, r, unsent, rooms.LevelNeverSuggest|rooms.LevelWarn)
-	c.add(Read, doubts...)
+	err = c.addFindings(c, r, unsent, rooms.LevelNeverSuggest|rooms.LevelWarn)
 	return errors.Join(err, c.requestTerms(drafts), c.bookedInLookalike(r, unsent), c.warnAbout(request.Facts.People, r.ID), c.letting(r, false))
+}
+
+// addFindings adds what counts against a room in a view. A guest's note that has no need in it is not a warning.
+func (c *checker) addFindings(v command.View, r *core.Room, b *core.Booking, asked rooms.Findings) error {
+	doubts, err := bookings.CautionsAbout(v, r, b, asked&^rooms.Remarked)
+	if err != nil {
+		return err
+	}
+	c.add(Read, doubts...)
+
+	remarks, err := bookings.CautionsAbout(v, r, b, asked&rooms.Remarked)
+	for _, text := range remarks {
+		c.addOnce(Caution{Text: text, Guests: c.guests, Note: true})
+	}
+	return err
 }
 
 func (c *checker) addingGuest(booking core.ID, drafts []core.Draft) error {

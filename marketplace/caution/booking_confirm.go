@@ -96,11 +96,9 @@ func (c *checker) suitability(r *core.Room, b *core.Booking) error {
 		return err
 	}
 	c.add(CheckFirst, doubts...)
-	notes, err := bookings.CautionsAbout(c, r, b, rooms.LevelWarn&^(rooms.WhenCautioning|rooms.ClearanceFindings))
-	if err != nil {
+	if err := c.addFindings(c, r, b, rooms.LevelWarn&^(rooms.WhenCautioning|rooms.ClearanceFindings)); err != nil {
 		return err
 	}
-	c.add(Read, notes...)
 	needs, err := guests.PartyNeedsNow(c, b)
 	c.add(Read, guests.NeedsQuestion(needs, &r.Facts), r.Facts.Lacks().Warning())
 	return err

@@ -27,14 +27,17 @@ func newChecker(v command.View) *checker {
 
 func (c *checker) add(level Level, sentences ...string) {
 	for _, text := range sentences {
-		caution := Caution{Level: level, Text: text, Guests: c.guests}
-		isSame := func(found Caution) bool {
-			found.Question = 0
-			return found == caution
-		}
-		if text != "" && !slices.ContainsFunc(c.found, isSame) {
-			c.found = append(c.found, caution)
-		}
+		c.addOnce(Caution{Level: level, Text: text, Guests: c.guests})
+	}
+}
+
+func (c *checker) addOnce(caution Caution) {
+	isSame := func(found Caution) bool {
+		found.Question = 0
+		return found == caution
+	}
+	if caution.Text != "" && !slices.ContainsFunc(c.found, isSame) {
+		c.found = append(c.found, caution)
 	}
 }
 

@@ -32,8 +32,7 @@ func (c *checker) correcting(cmd bookings.CorrectBooking, drafts []core.Draft) e
 		return errors.Join(c.otherParts(r, was, onlyRent), c.proposing(drafts))
 	}
 	// The booking's own refusal or cancellation is the slip, so it is no reason to doubt the room.
-	doubts, err := bookings.CautionsAbout(c.View, r, b, (rooms.LevelNeverSuggest|rooms.LevelWarn)&^(rooms.RefusalFindings|rooms.ClearanceFindings))
-	c.add(Read, doubts...)
+	err = c.addFindings(c.View, r, b, (rooms.LevelNeverSuggest|rooms.LevelWarn)&^(rooms.RefusalFindings|rooms.ClearanceFindings))
 	return errors.Join(err, c.warnAbout(b.Guests(), r.ID), c.letting(r, false))
 }
 

@@ -15,9 +15,34 @@ import (
 // NeedsOfHealth are the needs that make a room unusable if they are not met.
 const NeedsOfHealth = core.NeedStepFree | core.NeedNoPets | core.NeedNoSmoking
 
-// needInNote finds folded words that suggest a need.
-var needInNote = regexp.MustCompile(`allerg|asthma|wheelchair|stairs|step free|ground floor|mobility|disab|pregnan|smok|(women|female) only|` +
-	`\b(pets?|cats?|dogs?|wife|husband|partner|spouse|child|children|kids|baby|family of|dependants?)\b`)
+// These find folded words in a note.
+var (
+	needWords = regexp.MustCompile(`allerg|asthma|wheelchair|stairs|step free|ground floor|mobility|disab|pregnan|smok|(women|female) only|` +
+		`\b(pets?|cats?|dogs?)\b`)
+	familyWords = regexp.MustCompile(`\b(wife|husband|partner|spouse|child|children|kids|baby|family of|dependants?)\b`)
+	laterWords  = regexp.MustCompile(`\b(to|will) (follow|join)\b|\b(come|comes|coming|join|joins|joining|arrive|arrives|arriving) later\b`)
+	wishWords   = regexp.MustCompile(`\b(needs?|requires?|prefers?|must|cannot|unable|afraid|scared|deaf|blind)\b|` +
+		`phobi|crutch|epilep|diabet|(female|woman) host`)
+)
+
+var clauseEnd = regexp.MustCompile(`(?i)[,;.]|\bbut\b`)
+
+// MentionsNeed reports whether any text is about health, pets or family.
+func MentionsNeed(text string) bool {
+	text = written.Fold(text)
+	return needWords.MatchString(text) || familyWords.MatchString(text)
+}
+
+// readsAsNeed reports whether a line of a guest's note may rule out a room. Family who come later do not need this one.
+func readsAsNeed(line string) bool {
+	if all := written.Fold(line); needWords.MatchString(all) || wishWords.MatchString(all) {
+		return true
+	}
+	return slices.ContainsFunc(clauseEnd.Split(line, -1), func(clause string) bool {
+		clause = written.Fold(clause)
+		return familyWords.MatchString(clause) && !laterWords.MatchString(clause)
+	})
+}
 
 // OtherNeeds returns the lines of the note that placing cannot take into account: needs that an import did not
 // understand, and anything else that reads like one. They keep a booking from being confirmed with a whole cohort.
@@ -30,7 +55,7 @@ func OtherNeeds(p core.Personal) (all []string) {
 		case "also recorded as", "known as", "name in the list":
 			continue
 		default:
-			if need = line; !needInNote.MatchString(written.Fold(line)) {
+			if need = line; !readsAsNeed(line) {
 				continue
 			}
 		}

@@ -112,7 +112,7 @@ func changedPlans(was, is core.ArrivalFacts, ref *assets.Reference) []string {
 
 var detailNames = map[core.Field]string{
 	core.FieldGivenName: "given name", core.FieldFamilyName: "family name", core.FieldPhone: "phone number",
-	core.FieldEmail: "email address", core.FieldNote: "other needs", core.FieldReference: "reference",
+	core.FieldEmail: "email address", core.FieldNote: "general note", core.FieldReference: "reference",
 	core.FieldNeeds: "needs", core.FieldLanguages: "languages", core.FieldRoute: "recruitment route",
 }
 

@@ -50,6 +50,7 @@ const (
 	AskWomenOnly
 	AskKitchen // a guest has a diet, and the listing does not even mention a kitchen
 	AskOther
+	NotedPets  // the home has a pet, and a guest's note mentions animals or an allergy
 	Noted      // a guest's note has a need that Settle does not understand
 	DaysAway   // the first night is in the host's days away; only a warning, because someone else may be at home
 	Declined   // as JustDeclined, but longer ago
@@ -74,7 +75,8 @@ const (
 	LodgerFindings    = HomeTooSmall | HomeFull
 	RequestFindings   = AskedAlready | AskedByOthers
 	HealthFindings    = AskSteps | AskPets | AskSmoking
-	QuestionFindings  = HealthFindings | AskWomenOnly | AskKitchen | AskOther | Noted
+	QuestionFindings  = HealthFindings | AskWomenOnly | AskKitchen | AskOther | NoteFindings
+	NoteFindings      = NotedPets | Noted
 	MismatchFindings  = FamilyTooLarge | WomenOnly | SharedBathroom | HasPets
 	RefusalFindings   = JustDeclined | Declined
 	JourneyFindings   = LongJourney | UncheckedJourney
@@ -118,5 +120,5 @@ func (f Findings) Each() iter.Seq[Findings] {
 // Doubt orders rooms, the lowest first. A need of health outweighs all other warnings.
 func (f Findings) Doubt() int {
 	count := func(codes Findings) int { return bits.OnesCount64(uint64(f & codes)) }
-	return 100*count(LevelRefuse|LevelNeverSuggest) + 12*count(HealthFindings) + count(Unapproved|LongJourney) + count(LevelWarn&^FindingsToRead)
+	return 100*count(LevelRefuse|LevelNeverSuggest) + 12*count(HealthFindings|NotedPets) + count(Unapproved|LongJourney) + count(LevelWarn&^FindingsToRead)
 }

@@ -17,7 +17,7 @@ func TestEachCodeHasOneLevel(t *testing.T) {
 }
 
 func TestDoubt(t *testing.T) {
-	order := []rooms.Findings{0, rooms.AskOther, rooms.Unapproved, rooms.LevelWarn &^ rooms.HealthFindings, rooms.AskSteps, rooms.LevelWarn, rooms.HostAway}
+	order := []rooms.Findings{0, rooms.AskOther, rooms.Unapproved, rooms.LevelWarn &^ (rooms.HealthFindings | rooms.NotedPets), rooms.AskSteps, rooms.LevelWarn, rooms.HostAway}
 	for i, worse := range order[1:] {
 		expect.AtLeast(t, worse.Doubt(), order[i].Doubt()+1)
 	}

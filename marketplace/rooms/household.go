@@ -48,7 +48,9 @@ func labelledSentence(label, words string) string {
 }
 
 var (
-	animalWords = regexp.MustCompile(`(?i)\b(pet|animal|dog|cat|fur)s?\b`)
+	animalWords = regexp.MustCompile(`(?i)\b(pet|animal|dog|pupp(y|ie)|cat|kitten|rabbit|bird|feather|fur)s?\b|asthma`)
+	allergy     = regexp.MustCompile(`(?i)allerg`)
+	notAnAnimal = regexp.MustCompile(`(?i)\b((pea)?nut|(sea)?food|(shell)?fish|egg|dairy|milk|gluten|wheat|soya?|sesame|penicillin|latex)s?\b`)
 	petKinds    = regexp.MustCompile(`(?i)\b(dog|pupp(y|ie)|labrador|spaniel|terrier|cat|kitten|rabbit|hamster|(guinea )?pig|gerbil|rat|ferret|` +
 		`(gold)?fish|bird|budgie|parrot|chicken|hen|tortoise|snake|lizard|reptile|horse)s?\b`)
 	petDenial = regexp.MustCompile(`(?i)\b(no|not|none|died|allergic|allowed|welcome)\b`)
@@ -65,8 +67,17 @@ var (
 		yes small large big friendly quiet indoor outdoor outside tropical guinea guide`)
 )
 
-// MentionsAnimals reports whether a note about a guest may be a reason to prefer a home without pets.
-func MentionsAnimals(note string) bool { return animalWords.MatchString(note) }
+// MayMindPets reports whether a note about a guest may be a reason to prefer a home without pets. An allergy is one,
+// unless its line names another cause.
+func MayMindPets(note string) bool {
+	for line := range strings.Lines(note) {
+		isUnexplainedAllergy := allergy.MatchString(line) && !notAnAnimal.MatchString(line)
+		if isUnexplainedAllergy || animalWords.MatchString(line) {
+			return true
+		}
+	}
+	return false
+}
 
 // SaysNoPets reports whether the answer about pets is that there are none.
 func (n HouseholdNotes) SaysNoPets() bool { return noPets.MatchString(strings.TrimSpace(n.Pets)) }

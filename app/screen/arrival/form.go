@@ -166,7 +166,7 @@ func (f *form) room() *xwidget.Details {
 	nights, budget := f.nights(), f.budget()
 	f.refusable["nights"], f.refusable["budget"] = nights, budget
 	return fold(title, pair(nights, budget), f.needs(), pair(f.family(), f.womensRoom()),
-		xwidget.NewField("Other needs", "Settle shows these to leads when they choose "+
+		xwidget.NewField("General note", "Add any other needs. Settle shows this note to leads when they choose "+
 			"a room. Do not include health, faith or immigration details", f.bind(xwidget.NewTextArea(3, 1000), &f.personal.Note)))
 }
 

@@ -30,7 +30,7 @@ func (s *screen) askToMove(orgs []xwidget.Option) {
 	field := xwidget.NewField("Which trust are they moving to?", "", choice)
 	content := []fyne.CanvasObject{field}
 	about := []string{
-		"The leads at the new trust will see this person’s details, including their other needs. They will choose a new workplace and team.",
+		"The leads at the new trust will see this person’s details, including their general note. They will choose a new workplace and team.",
 		"Notes and reminders stay with their present trust.",
 		"Bookings and matches continue. The trust that arranged each one still manages it, and pays any rent that it agreed to pay.",
 		"Answers and private steps are not shared. If the person agrees, a lead can then select “Share with new trust”.",

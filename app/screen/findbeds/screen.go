@@ -156,22 +156,32 @@ func journeyCell(l *cohort.Line) xwidget.Cell {
 	return xwidget.Cell{Text: s.Commute.Label(), Secondary: straightLine(s)}
 }
 
+// gravestWarning is the one mark that a row has room for. The page's heading also counts unapproved hosts.
+func gravestWarning(stays []cohort.Stay) string {
+	var incident, approval, availability string
+	var notes rooms.Findings
+	for _, s := range stays {
+		notes |= s.Notes
+		if s.Room.Warning != "" {
+			incident = standing.WarningLabel
+		}
+		if s.Room.Unapproved != "" {
+			approval = hostNotApproved
+		}
+		if s.Room.Household.Availability != "" {
+			availability = standing.FitLabel(rooms.SometimesFree)
+		}
+	}
+	return cmp.Or(incident, standing.FitLabel(notes), approval, availability)
+}
+
 func roomCell(l *cohort.Line) xwidget.Cell {
 	if len(l.Stays) == 0 {
 		return xwidget.TagCell(look.Danger, "No bed")
 	}
 	var outcodes, terms []string
-	warning := ""
+	warning := gravestWarning(l.Stays)
 	for _, s := range l.Stays {
-		if s.Room.Household.Availability != "" {
-			warning = cmp.Or(warning, "Check when it is free")
-		}
-		if s.Room.Unapproved != "" {
-			warning = hostNotApproved
-		}
-		if s.Room.Warning != "" {
-			warning = standing.WarningLabel
-		}
 		outcodes = append(outcodes, s.Room.Facts.Outcode)
 		terms = append(terms, s.Room.Week.Week())
 	}

@@ -1,7 +1,9 @@
 package findbeds_test
 
 import (
+	"cmp"
 	"context"
+	"fmt"
 	"testing"
 
 	"fyne.io/fyne/v2"
@@ -13,7 +15,9 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/bookings/cohort"
+	"settle.example/settle/marketplace/caution"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/sqlite"
@@ -131,4 +135,36 @@ func TestStoppingDoesNotWaitForTheMarket(t *testing.T) {
 	uitest.Wants(t, d.Page(), "You stopped the search")
 	uitest.Press(t, d, "Search again")
 	uitest.Wants(t, d.Page(), "2 matched to a bed")
+}
+
+func TestANoteIsOnlyMarkedIfItMayRuleOutTheRoom(t *testing.T) {
+	for note, mark := range map[string]string{
+		"Allergic to cats":                   "Check about pets",
+		"Has asthma":                         "Check about pets",
+		"Allergic to peanuts":                "Check their note",
+		"Uses a wheelchair":                  "Check their note",
+		"Cannot climb steps":                 "Check their note",
+		"Coming with her baby":               "Check their note",
+		"Wife to follow in May, has a dog":   "Check about pets",
+		"Wife to follow, but baby is coming": "Check their note",
+		"Wife to follow in May":              "",
+		"Now renting in Woking":              "",
+	} {
+		s := smallscheme.New(t)
+		room := s.Room(s.Member("Pat Lane"), func(c *rooms.ListRoom) { c.Words.Pets = "A cat" })
+		guest := s.GuestWithNote("Anu", 30, note)
+		d := s.Desk(s.Founder)
+		d.Put(findbeds.New(d, s.Founder.Store, ui.To(ui.PageCohort)))
+		cells := uitest.All[*xwidget.Grid](d.Page())[0].Cells(0)
+		expect.Equal(t, cells[1].Warning, cmp.Or(mark, "Host not approved"), note)
+
+		nights := core.Range{From: s.Today() + 30, To: s.Today() + 58}
+		cautions := caution.Load(t.Context(), s.Founder.Store, bookings.RequestBooking{Room: room, Arrivals: []core.ID{guest}, Dates: nights})
+		shown := cautions.Warnings().Sentences(caution.Read)
+		if mark == "" {
+			expect.Lacks(t, fmt.Sprint(shown), note)
+			shown = cautions.Notes()
+		}
+		expect.Contains(t, fmt.Sprint(shown), note)
+	}
 }

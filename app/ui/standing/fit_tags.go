@@ -35,9 +35,13 @@ var fitLabels = map[rooms.Findings]string{
 	rooms.UncheckedJourney: "Check travel time",
 	rooms.SometimesFree:    "Check when it is free",
 	rooms.NotLeft:          "Check that it is empty",
-	rooms.Noted:            "Check other needs",
+	rooms.NotedPets:        "Check about pets",
+	rooms.Noted:            "Check their note",
 	rooms.Unapproved:       "Host not approved",
 }
+
+// FitLabel names the first of some findings. It is empty if there are none.
+func FitLabel(found rooms.Findings) string { return fitLabels[found.First()] }
 
 // FitTags words what counts against a room as short tags, the most important first.
 func FitTags(found rooms.Findings) (tags []xwidget.ItemTag) {

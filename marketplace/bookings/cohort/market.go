@@ -107,7 +107,6 @@ type party struct {
 	within float64
 	near   assets.Place
 	chosen bool
-	wary   bool // a note about them mentions animals
 	pin    core.ID
 	held   string  // why they are left out
 	beside core.ID // the room that they have for the rest of their stay, if these are the few nights that it lacks
@@ -216,7 +215,7 @@ func (t *taste) cost(r *Room, km float64) (cost, unsaid int64) {
 	return cost, unsaid + int64(penceUnsaid*(needs+r.doubts(t.wary))+penceUnready*r.unready())
 }
 
-// doubts weighs what the listing says in words, as a number of needs. wary is as in [party].
+// doubts weighs what the listing says in words, as a number of needs. wary is [bookings.Party.MayMindPets].
 func (r *Room) doubts(wary bool) (needs int) {
 	const serious = 4
 	if r.Household.Availability != "" {
@@ -311,7 +310,6 @@ func (c *Choice) partiesOf(people []*Person) (all []party) {
 	p.guests = bookings.PartyOf(rows...)
 	for _, x := range people {
 		p.guests.Workplaces = append(p.guests.Workplaces, x.Work)
-		p.wary = p.wary || rooms.MentionsAnimals(x.Personal.Note)
 	}
 	switch {
 	case slices.ContainsFunc(people, isTraceable):

@@ -29,7 +29,9 @@ type taste struct {
 	wary       bool
 }
 
-func (p *party) taste() taste { return taste{p.people[0].Work, p.near, p.guests.Needs, p.wary} }
+func (p *party) taste() taste {
+	return taste{p.people[0].Work, p.near, p.guests.Needs, p.guests.MayMindPets}
+}
 
 type rankedRoom struct {
 	assign.Option
@@ -156,12 +158,12 @@ func (m *Market) placementIn(p *party, r *Room) *bookings.Placement {
 // cautionIn says what a lead must know before choosing a room. It may be empty.
 func (m *Market) cautionIn(p *party, r *Room) string {
 	placement := m.placementIn(p, r)
-	found := placement.Check(rooms.WomenOnly | rooms.DaysAway | rooms.RefusalFindings | rooms.JourneyFindings | rooms.SometimesFree | rooms.NotLeft)
+	found := placement.Check(rooms.NotedPets | rooms.WomenOnly | rooms.DaysAway | rooms.RefusalFindings | rooms.JourneyFindings | rooms.SometimesFree | rooms.NotLeft)
 	says := placement.Cautions(found &^ rooms.UncheckedJourney)
 	if found.Has(rooms.UncheckedJourney) { // in short, because the distance is beside it
 		says = append(says, "Check the travel time to work for 7am on a Sunday.")
 	}
-	if p.wary && r.Household.Pets == "" && !r.Facts.Features.Has(core.NoPets) {
+	if p.guests.MayMindPets && r.Household.Pets == "" && !r.Facts.Features.Has(core.NoPets) {
 		says = append(says, "The listing does not say whether there are pets.")
 	}
 	return strings.TrimSpace(r.Household.Company() + " " + strings.Join(says, " "))

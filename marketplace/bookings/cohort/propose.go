@@ -40,8 +40,9 @@ type Line struct {
 type Stay struct {
 	Room       *Room
 	Nights     core.Range
-	DistanceKM float64    // -1 where the place of work is not known
-	AskFirst   core.Needs // that the listing does not promise to meet
+	DistanceKM float64        // -1 where the place of work is not known
+	AskFirst   core.Needs     // that the listing does not promise to meet
+	Notes      rooms.Findings // the [rooms.NoteFindings] that apply
 	Reserves   []*Room
 	Pinned     bool
 	Commute    rooms.CommuteAnswer // to the same place as DistanceKM
@@ -194,11 +195,13 @@ func (l *layout) staysOf(i int) func(room int) Stay {
 	p := &l.parties[i]
 	work := p.people[0].Work
 	km := l.km[work]
+	placement := l.placementOf(p) // reused, because this runs for every room
 	return func(room int) Stay {
 		r := &l.Rooms[room]
+		placement.Room, placement.Household = r.Room, r.Household
 		return Stay{
 			Room: r, Nights: p.nights, DistanceKM: km[room], Commute: rooms.CommuteTo(r.Room, work.Code),
-			AskFirst: p.guests.Needs.Unsaid(&r.Facts), Pinned: p.pin == r.ID,
+			AskFirst: p.guests.Needs.Unsaid(&r.Facts), Notes: placement.Check(rooms.NoteFindings), Pinned: p.pin == r.ID,
 		}
 	}
 }

@@ -217,7 +217,7 @@ func (l *layout) whyThis(i int) string {
 	case options[at].Cost > options[0].Cost:
 		return l.whyNotBetter(i, options[:at])
 	case beaten(func(s Stay) bool {
-		return s.AskFirst&^own.AskFirst != 0 || s.Room.doubts(p.wary) > own.Room.doubts(p.wary)
+		return s.AskFirst&^own.AskFirst != 0 || s.Room.doubts(p.guests.MayMindPets) > own.Room.doubts(p.guests.MayMindPets)
 	}):
 		return "Best match for their needs out" + of
 	case !nearest && !beaten(func(s Stay) bool {

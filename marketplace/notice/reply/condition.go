@@ -57,7 +57,7 @@ func (n note) qualifies(answer meaning, writer string) bool {
 	case n.atWork && workPattern.MatchString(n.text) && !particular.MatchString(text):
 		return isPointed(text)
 	case particular.MatchString(text), weekday.MatchString(text), hasAny(text, topics),
-		len(guests.OtherNeeds(core.Personal{Note: text})) > 0,
+		guests.MentionsNeed(text),
 		strings.ContainsFunc(text, func(r rune) bool { return unicode.Is(unicode.So, r) }):
 		return true
 	case n.atWork && len(strings.Fields(text)) >= noticeWords && !aboutMe.MatchString(n.text):

@@ -139,6 +139,8 @@ func (s *PlannedStep) Note(today core.Date) string {
 		return "Due now"
 	case s.Planned:
 		return "Planned for " + s.Due.Long()
+	case s.Chased == today && s.Due > today: // the first call, once they have moved in
+		return "Due now"
 	default:
 		return "Due " + about + s.Due.Long()
 	}
@@ -200,6 +202,7 @@ type Journey struct {
 	LeftWhy    string
 	OwnHome    bool // see [core.Arrival.HasOwnHome]
 	InUK       bool // see [core.Arrival.InUK]
+	MovedIn    bool // their arrival is recorded, so they are no longer travelling
 
 	Help      []WantedHelp // as far as the reader can open their wishes, even if the journey has stopped
 	Colleague bool         // see [RecordColleague]

@@ -53,6 +53,8 @@ func (p *planner) mattersToday(s *JourneyStep) bool {
 		return false
 	case s.Key == "checkin_28" && p.Short && p.landing <= p.Today: // earlier steps wait for this call
 		return true
+	case s.Key == firstCall && p.canPhoneNow():
+		return true
 	case stepWants[s.Key] != "": // missed as soon as the landing is near
 		return true
 	case s.From == fromLanding && p.landing+core.Date(s.Days) > p.Today: // the usual cases, made quick

@@ -20,6 +20,32 @@ func (j *Journey) HasStarted(step string) bool {
 	return j.Begun || !j.HostedUntil.IsZero() && slices.Contains(comesWithBed, step)
 }
 
+// showsMovingIn reports whether a bed's recorded arrival is this guest's, and is for the present landing. The store's
+// stillToCome mirrors it.
+func (p *planner) showsMovingIn(b JourneyBed) bool {
+	if b.State != core.StateArrived || p.landing > p.Today {
+		return false
+	}
+	isForThisLanding := b.ArrivedOn >= guests.NightOf(p.Lands)
+	mayBeASharers := b.Shared && p.in.Now < p.Lands
+	return isForThisLanding && !mayBeASharers
+}
+
+// canPhoneNow reports whether the first call need not wait for its day. A call before the landing would not count.
+func (p *planner) canPhoneNow() bool { return p.MovedIn && p.in.Now >= core.LandsFrom(p.Lands) }
+
+// AwaitedCall returns the first call while it is due and nobody has heard from the guest, or nil.
+func (j *Journey) AwaitedCall() *PlannedStep {
+	if !j.Followed || !j.Heard.IsZero() {
+		return nil
+	}
+	s := j.Step(firstCall)
+	if s == nil || s.Chased.IsZero() || s.Chased > j.Today {
+		return nil
+	}
+	return s
+}
+
 // isStay leaves out nights that were only entered after they had passed.
 func (b *JourneyBed) isStay() bool {
 	return b.State == core.StateConfirmed || b.IsOccupied() || !b.Accepted.IsZero() && b.Stayed().Nights() > 0

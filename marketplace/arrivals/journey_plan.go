@@ -53,6 +53,7 @@ func JourneyOf(in JourneyInput) (Journey, error) {
 	if err := p.readBeds(); err != nil {
 		return Journey{}, err
 	}
+	p.MovedIn = p.anyBed(p.showsMovingIn)
 	p.readPairings()
 	p.readHosting()
 	p.Providers = p.providers()
@@ -363,7 +364,7 @@ func (p *planner) answer(step *JourneyStep) PlannedStep {
 			s.Changed, p.packEdited = strings.TrimPrefix(s.Changed+"; "+edits, "; "), true
 		}
 		if update := p.stayUpdate(&t.Fact); update != "" {
-			if p.Today > p.landing { // the rest was about the journey here
+			if p.Today > p.lastDayOfTravel() { // the rest was about the journey here
 				s.Changed = ""
 			}
 			s.Changed, p.packEdited, p.StayUpdate = strings.TrimPrefix(s.Changed+"; "+update, "; "), true, update
@@ -401,7 +402,7 @@ func (p *planner) knownDone(s *JourneyStep) bool {
 		return p.Short && p.wasReached()
 	case "bed_booked":
 		return len(p.beds)+len(p.in.Imported) > 0
-	case "bed_confirmed": // which includes sending the address
+	case "bed_confirmed": // a guest cannot be sent to a bed that has no address
 		return !p.told.Bed.IsZero() && p.awaitsAddress() == nil || len(p.in.Imported) > 0
 	case "pickup_arranged":
 		return !p.told.Pickup.IsZero()

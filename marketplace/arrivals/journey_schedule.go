@@ -28,6 +28,9 @@ func (p *planner) schedule(s *PlannedStep) {
 		if s.Chased = max(s.Due, p.log.Recorded); s.Chased < p.Today { // nothing is late before it was entered
 			s.Status = StatusLate
 		}
+		if s.Key == firstCall && !s.Planned && p.canPhoneNow() {
+			s.Chased = min(s.Chased, p.Today)
+		}
 	}
 }
 
@@ -38,13 +41,13 @@ func (p *planner) lastUseful(s *PlannedStep) core.Date {
 	switch s.Key {
 	case core.StepPack:
 		if p.StayUpdate == "" {
-			return p.landing
+			return p.lastDayOfTravel()
 		}
 	case "pickup_arranged", "met", "peers", "evisa":
-		return p.landing
+		return p.lastDayOfTravel()
 	case "welcome_call":
 		if p.Short { // the first day's call takes its place
-			return p.landing
+			return p.lastDayOfTravel()
 		}
 	case "manager_ready":
 		return cmp.Or(p.start(), p.landing+assumedStart)
@@ -61,6 +64,14 @@ func (p *planner) lastUseful(s *PlannedStep) core.Date {
 		return max(p.StayEnds, s.Due) + guests.BedBehind
 	}
 	return core.MaxDate
+}
+
+// lastDayOfTravel is the day of the landing, unless a recorded arrival shows that the travelling is already over.
+func (p *planner) lastDayOfTravel() core.Date {
+	if p.MovedIn {
+		return min(p.landing, p.Today-1)
+	}
+	return p.landing
 }
 
 // start returns the first working day. It is zero where none is recorded, or the flight has moved past it.

@@ -59,7 +59,8 @@ func (a *asking) whereArrivals(ctx context.Context, f guests.ArrivalFilter) (whe
 		w.and("a.org = ?", f.Org)
 	}
 	if f.Within7 {
-		w.and("a.at >= ? AND a.at < ?", startOf(a.today), a.now+7*day) // Home lists today's arrivals all day
+		w.and("a.at >= ? AND a.at < ?", startOf(a.today), a.now+7*day) // Home lists today's arrivals until they move in
+		a.stillToCome(&w)
 	}
 	if f.Within7 && !f.EveryOrg {
 		w.and("(a.org IN list(?) OR a.pastoral = ?)", list(a.myOrgs()), orNull(a.me.Person))

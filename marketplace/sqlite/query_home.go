@@ -129,6 +129,7 @@ func (a *asking) countGroups(ctx context.Context, h *roster.Home, trusts map[str
 	soon := roster.Soon(a.today)
 	arriving := landingOn(soon)
 	arriving.and("NOT a.closed")
+	a.stillToCome(&arriving)
 	if err := a.countByTrust(ctx, arriving, func(org string, n int) { at(org).Arriving += n }); err != nil {
 		return err
 	}

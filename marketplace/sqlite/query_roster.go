@@ -92,6 +92,7 @@ func (q *rosterQuery) group(ctx context.Context) (_ []*roster.Person, err error)
 		w, err = q.whereArrivals(ctx, guests.ArrivalFilter{Within7: true, EveryOrg: true, Closed: true})
 	case roster.Arriving:
 		w = landingOn(roster.Soon(q.today))
+		q.stillToCome(&w)
 	case roster.Staying:
 		w = q.staying()
 	case roster.NoBed:

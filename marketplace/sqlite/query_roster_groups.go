@@ -40,6 +40,15 @@ func landingOn(days core.Range) (w where) {
 	return w
 }
 
+// stillToCome leaves out those of today's arrivals a who have moved in. It mirrors [arrivals.Journey.MovedIn].
+func (a *asking) stillToCome(w *where) {
+	sixToday := startOf(a.today) + day/4 // an earlier landing belongs to last night
+	w.and(`(a.at >= ? OR NOT EXISTS (SELECT 1 FROM booking_person p CROSS JOIN booking b ON b.booking = p.booking
+		WHERE p.arrival = a.id AND p.left_on IS NULL AND b.state = {booking: arrived}
+			AND b.arrived_on >= iif(a.at < ?, ?, ?) AND (b.people = 1 OR a.at <= ?)))`,
+		startOf(a.today+1), sixToday, a.today-1, a.today, a.now)
+}
+
 // overstayDays is how long after their booking a guest still counts as staying. Without it, the count of a lead who
 // records no departures would only ever rise.
 const overstayDays = 14

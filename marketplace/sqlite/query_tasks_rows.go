@@ -273,16 +273,13 @@ func (a *asking) lodgersOfPastoralContacts(ctx context.Context) ([]today.Lodger,
 		func(l *today.Lodger) []any { return []any{&l.Arrival, &l.Host, &l.Lead, &l.Org} })
 }
 
-// readLandings reads who lands from the start of today until 06:00 tomorrow.
+// readLandings reads who lands from the start of today until 06:00 tomorrow, and has not moved in.
 func (a *asking) readLandings(ctx context.Context, rows *today.Rows) (err error) {
-	rows.Landings, err = collect(ctx, a, `SELECT id, at FROM arrival WHERE at >= :midnight AND at < :tomorrowAtSix AND closed = 0
-		AND (org IN list(:trusts) OR pastoral = :me) ORDER BY at, id`,
-		params{
-			"trusts":        list(a.affairs(ctx).Orgs),
-			"midnight":      startOf(a.today),
-			"tomorrowAtSix": startOf(a.today+1) + day/4,
-			"me":            a.me.Person,
-		}.Args(),
+	var w where
+	w.and("a.at >= ? AND a.at < ? AND a.closed = 0", startOf(a.today), startOf(a.today+1)+day/4)
+	w.and("(a.org IN list(?) OR a.pastoral = ?)", list(a.affairs(ctx).Orgs), a.me.Person)
+	a.stillToCome(&w)
+	rows.Landings, err = collect(ctx, a, "SELECT a.id, a.at FROM arrival a"+w.String()+" ORDER BY a.at, a.id", w.args,
 		func(l *today.Landing) []any { return []any{&l.Arrival, &l.At} })
 	rows.Landings = slices.DeleteFunc(rows.Landings, func(l today.Landing) bool { return slices.Contains(a.guestsGone, l.Arrival) })
 	return err

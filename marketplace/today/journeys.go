@@ -169,7 +169,7 @@ func (r *reader) findSilence(j *arrivals.Journey, call *catchup.Call) {
 }
 
 func (r *reader) mayBeTravelling(j *arrivals.Journey) bool {
-	return r.today <= j.Lands.Date() && j.Lands.Date() <= r.today+2
+	return !j.MovedIn && r.today <= j.Lands.Date() && j.Lands.Date() <= r.today+2
 }
 
 // fliesSoon is true from the last working day before a flight, which may leave on the day before it lands.
@@ -178,7 +178,7 @@ func (r *reader) fliesSoon(j *arrivals.Journey) bool {
 	for !lastChance.IsWorkingDay() {
 		lastChance--
 	}
-	return lastChance <= r.today && r.today <= j.Lands.Date()
+	return !j.MovedIn && lastChance <= r.today && r.today <= j.Lands.Date()
 }
 
 // countJourneys says how many people lack something and, for a coordinator, how many steps are very late in each trust.

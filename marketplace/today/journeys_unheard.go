@@ -12,13 +12,10 @@ import (
 
 // Silence is not good news. This file finds the guests whom nobody has heard from, and the stays that are in doubt.
 
-// awaitedCall returns a guest's first call while it is due and nobody has heard from them, or nil.
+// awaitedCall is [arrivals.Journey.AwaitedCall], until the stay is long over.
 func (r *reader) awaitedCall(j *arrivals.Journey) *arrivals.PlannedStep {
-	if !j.Followed || !j.Heard.IsZero() {
-		return nil
-	}
-	s := j.Step(catchup.First)
-	if s == nil || s.Chased.IsZero() || s.Chased > r.today {
+	s := j.AwaitedCall()
+	if s == nil {
 		return nil
 	}
 	missedSomething := j.Tries.Count > 0 || j.MissedPickup()

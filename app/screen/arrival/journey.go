@@ -55,6 +55,24 @@ const (
 	firstInPhase = "first in phase"
 )
 
+// awaitedCall returns the first call if it is the user's to make now, or nil.
+func (s *screen) awaitedCall() *arrivals.PlannedStep {
+	if !s.journey.MayTick || s.journey.LeftToOthers || s.detail.Closed {
+		return nil
+	}
+	return s.journey.AwaitedCall()
+}
+
+// firstCall goes above the guest's plans, because it is how a lead learns that they are safe.
+func (s *screen) firstCall() fyne.CanvasObject {
+	call := s.awaitedCall()
+	if call == nil {
+		return nil
+	}
+	who := cmp.Or(s.detail.Personal.Given, name(s.detail))
+	return parts.Card(parts.Head("Phone "+who, ""), s.step(*call, call.Key))
+}
+
 // steps shows every step that is late, and the next few of the current phase. A step that was ticked on this visit keeps
 // its row, so that the next does not slip under the pointer.
 func (s *screen) steps() fyne.CanvasObject {
@@ -64,7 +82,8 @@ func (s *screen) steps() fyne.CanvasObject {
 	var rows []fyne.CanvasObject
 	ahead := 0
 	for _, step := range j.Steps {
-		if hasRow(step.Key) || step.Key == "next_home" && homeIsATask || j.Stopped {
+		isAbove := hasRow(step.Key) || step.Key == "next_home" && homeIsATask || step.Key == catchup.First && s.awaitedCall() != nil
+		if isAbove || j.Stopped {
 			continue
 		}
 		open := step.Phase == phase && !step.Answered() && !step.Untracked
@@ -94,8 +113,13 @@ func (s *screen) progress() string {
 
 func (s *screen) allSteps() fyne.CanvasObject {
 	rows := []fyne.CanvasObject{s.strip(), xwidget.NewRule()}
+	var optional []arrivals.PlannedStep
 	for _, step := range s.journey.Steps {
 		if step.Phase != s.phase {
+			continue
+		}
+		if step.Untracked { // the phase's count leaves it out
+			optional = append(optional, step)
 			continue
 		}
 		if step.Floor && !s.journey.Short {
@@ -107,7 +131,18 @@ func (s *screen) allSteps() fyne.CanvasObject {
 	if !s.journey.Short {
 		rows = append(rows, xwidget.NewText(xwidget.Caption, "* This step is required at every trust."))
 	}
+	if len(optional) > 0 {
+		rows = append(rows, s.folds.New("optional steps", "Optional steps", func() fyne.CanvasObject { return s.optionalSteps(optional) }))
+	}
 	return xwidget.VBox(12, rows...)
+}
+
+func (s *screen) optionalSteps(steps []arrivals.PlannedStep) fyne.CanvasObject {
+	rows := xwidget.VBox(12)
+	for _, step := range steps {
+		rows.Add(s.step(step, inAllSteps+step.Key))
+	}
+	return rows
 }
 
 var ownerWords = map[string]string{"hr": "HR", "arrival": "the new colleague", "pastoral": "pastoral support"}

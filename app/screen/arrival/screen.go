@@ -212,7 +212,7 @@ func (s *screen) show() {
 	s.header.SetTitle(name(d), s.job(d))
 	s.targets = map[string]*xwidget.Button{}
 	s.header.SetActions(s.actions(d)...)
-	main := append([]fyne.CanvasObject{s.remarks(), s.otherTasks()}, append(s.summary(), s.stayQuestions(), s.steps())...)
+	main := append([]fyne.CanvasObject{s.remarks(), s.otherTasks(), s.firstCall()}, append(s.summary(), s.stayQuestions(), s.steps())...)
 	aside := []fyne.CanvasObject{xwidget.Static(s.contact()), xwidget.Static(s.team()), s.folded()}
 	banners := slices.Concat(s.stoppedBeds(d), standing.WarningBanners(s.desk, s.stay.warnings, d.Arrival),
 		s.wishesToMove(d), s.reportedEmails(), s.moveBanners(d), s.closedBanner(d), s.callBanners())
@@ -258,7 +258,7 @@ func (s *screen) reopen() {
 
 // remarks come first, because one may say "do not book yet".
 func (s *screen) remarks() fyne.CanvasObject {
-	return parts.Card(s.notes.Latest(s.desk), parts.List(parts.Fact{Label: "Other needs", Value: s.detail.Note}))
+	return parts.Card(s.notes.Latest(s.desk), parts.List(parts.Fact{Label: "General note", Value: s.detail.Note}))
 }
 
 func (s *screen) mayArrange() bool { return s.detail.Mine && !s.detail.Closed }
@@ -370,7 +370,7 @@ func (s *screen) Help() []ui.HelpSection {
 			"Only the trust’s leads and the person giving pastoral support can see them. Coordinators cannot see them."},
 		{Heading: "Who can see personal details", Body: "Names, contact details, flights, notes, needs, languages, " +
 			"recruitment routes and refugee status are encrypted. The organisation’s leads and the coordinators can see them. " +
-			"The person giving pastoral support can see all of these except notes and “Other needs”. " +
+			"The person giving pastoral support can see all of these except notes, including the general note. " +
 			"Hosts and volunteers see the name when they are asked. Volunteers also see the flight, and get " +
 			"contact details once they accept. A confirmed host sees the flight and phone number. " +
 			"A host who gets a request also sees what the guest needs from the room."},

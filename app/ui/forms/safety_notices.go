@@ -114,7 +114,7 @@ func CorrectableAnswers(desk ui.Desk, who string, a safety.GivenAnswers) fyne.Ca
 	question := ui.Question{
 		Title: "Were these answers recorded by mistake?", Verb: "Mark as a mistake", Keep: "Go back", Destructive: true,
 		Body: "The answers will no longer count. This does not close an incident or resume placements. " +
-			"If the call was also a mistake, undo the step for their first day under “All steps”. Correct any wrong arrival on the booking. " +
+			"If the call was also a mistake, undo “First call” under “All steps”. Correct any wrong arrival on the booking. " +
 			"If you recorded a right to rent check that nobody made, ask the host to make it now.",
 	}
 	misfile := func() {

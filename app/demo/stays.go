@@ -5,6 +5,7 @@ import (
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/rooms"
 )
 
 // bookingScript is the script of one demo booking.
@@ -211,6 +212,9 @@ func (s *stage) plan(p *bookingScript) {
 	case hostCancels:
 		step(p.from-26, 11, host, func() command.Command {
 			return bookings.CancelBooking{Booking: p.booking, Side: core.SideHost, Reason: p.then}
+		})
+		step(p.from-25, 11, host, func() command.Command { // the room can be used after all
+			return rooms.OpenDates{Room: s.rooms[p.room].id, Ranges: []core.Range{p.dates(s)}}
 		})
 		return
 	}

@@ -118,6 +118,7 @@ var acts = []act{
 	{"Offer a room for a host or trust", "list add new colleague trust residence", look.IconPlus, To(PageListRoom), leads},
 	{"Add an arrival", "new guest person recruit", look.IconPlus, To(PageArrival), leads},
 	{"Reminders", "add a reminder notes overdue", look.IconEdit, Reminders(), leads},
+	{"Import your tracker", "spreadsheet csv excel upload hosts stays hotels", look.IconUpload, importOf("tracker"), leads},
 	{"Import arrivals", "spreadsheet csv excel upload cohort", look.IconUpload, To(PageImport).Set("what", "arrivals"), leads},
 	{"Find beds", "place a cohort many arrivals proposal allocate ask hosts", look.IconBed, To(PageCohort), leads},
 	{"Match a cohort", "volunteers buddies pickups drivers", look.IconWelcome, To(PageMatch), leads},

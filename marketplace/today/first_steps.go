@@ -49,14 +49,18 @@ func (r *reader) firstSteps() (all []command.Task) {
 		}
 	}
 	coordinates, alone := has(core.RoleCoordinator), len(r.sys.Devices) <= 1
+	offerTracker := func(open bool) {
+		offer(open, StepStays, "Import your tracker", "Settle reads your guests, hosts, rooms and stays from the spreadsheet that you already keep.")
+	}
+	isEmpty := !done.Rooms && !done.Arrivals && !done.Bookings
+	offerTracker(isEmpty && leads)
 	offer(done.NoOutOfHours || done.NoPayer && !done.Bookings, StepScheme, "Enter your scheme’s details",
 		missingDetails(done.NoPayer, done.NoOutOfHours))
 	offer(leads && done.Rooms && done.Arrivals && !done.Bookings, StepBook, "Book the first beds",
 		"Settle suggests a room for each person. You can check the suggestions before any requests are sent to hosts.")
 	offer(leads && !done.Rooms, StepRooms, "Add your rooms", "Hosts do not need to use Settle themselves.")
 	offer(leads && !done.Arrivals, StepArrivals, "Add the people who are arriving", "Settle will show who needs a bed.")
-	offer(coordinates && !done.Bookings, StepStays, "Is your scheme already running?",
-		"Import your list of past and current stays, so that calendars and reports include them.")
+	offerTracker(!isEmpty && coordinates && !done.Bookings)
 	hasRecords, hidBackup := done.Rooms || done.Arrivals, slices.Contains(done.Hidden, HideSetting(StepBackup))
 	backUp := coordinates && alone && hasRecords && !r.needsBackup() && !hidBackup
 	// A real system has a task instead. Turning backups on includes moving the file.

@@ -22,7 +22,7 @@ var stepRoutes = map[core.TaskKind]ui.Route{
 	today.StepOffer:    ui.To(ui.PageOffer),
 	today.StepGuardian: ui.To(ui.PageSpeakUp).Set("show", "details"),
 	today.StepScheme:   ui.To(ui.PageScheme),
-	today.StepStays:    ui.To(ui.PageImport).Set("what", "stays"),
+	today.StepStays:    ui.To(ui.PageImport).Set("what", "tracker"),
 	today.StepBackup:   ui.Safekeeping(),
 	today.StepRecovery: ui.Safekeeping(),
 	today.StepFolder:   ui.To(ui.PageSharing),

@@ -15,6 +15,7 @@ import (
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/imports/intake"
+	"settle.example/settle/marketplace/imports/reimport"
 )
 
 // source builds the card to choose the file in.
@@ -37,15 +38,23 @@ func (s *screen) source() fyne.CanvasObject {
 	}
 	parts := xwidget.VBox(look.Space16, xwidget.NewText(xwidget.Body, sentence), xwidget.Flow(look.Space16, acts...))
 	if s.b.table == nil {
-		others := xwidget.Flow(look.Space16, xwidget.NewText(xwidget.Muted, "Or import"))
-		for _, k := range kinds {
-			if k.Name != s.kind.Name && (k.Name != intake.People.Name || mayAddPeople(s.desk.Me().Roles)) {
-				others.Add(xwidget.NewLink(cmp.Or(k.link, k.many), func() { s.desk.Go(ui.To(ui.PageImport).Set("what", k.Name)) }))
-			}
-		}
-		parts.Add(others)
+		parts.Add(otherImports(s.desk, s.kind.Name))
 	}
 	return xwidget.NewTitledCard(title, parts)
+}
+
+// otherImports links to each kind of import but one.
+func otherImports(desk ui.Desk, open string) fyne.CanvasObject {
+	others := xwidget.Flow(look.Space16, xwidget.NewText(xwidget.Muted, "Or import"))
+	if open != reimport.Tracker {
+		others.Add(xwidget.NewLink("your whole tracker", func() { desk.Go(trackerRoute()) }))
+	}
+	for _, k := range kinds {
+		if k.Name != open && (k.Name != intake.People.Name || mayAddPeople(desk.Me().Roles)) {
+			others.Add(xwidget.NewLink(cmp.Or(k.link, k.many), func() { desk.Go(ui.To(ui.PageImport).Set("what", k.Name)) }))
+		}
+	}
+	return others
 }
 
 func mayAddPeople(roles core.Roles) bool {

@@ -55,3 +55,11 @@ func (s *screen) withdraw(l intake.Last) {
 		})
 	})
 }
+
+func askToUndo(desk ui.Desk, last intake.Last, undo func()) {
+	desk.Ask(ui.Question{
+		Title: "Undo this import?", Body: "This will undo the import of " + filepath.Base(last.File) + " on every computer. " +
+			"Records that someone has used or changed since the import will be kept.",
+		Verb: "Undo import", Keep: "Keep import", Destructive: true,
+	}, undo)
+}

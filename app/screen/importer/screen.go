@@ -17,6 +17,7 @@ import (
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/imports/intake"
+	"settle.example/settle/marketplace/imports/reimport"
 	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/notice/thanks"
 	"settle.example/settle/marketplace/privacy/accesslog"
@@ -74,9 +75,12 @@ var (
 	_ ui.Leaver  = (*screen)(nil)
 )
 
-// New makes the page for a route. Its route parameters are what (see kinds), org, from=clipboard, text, and file, a path.
+// New makes the page for a route. Its route parameters are what (tracker, or see kinds), org, from=clipboard, text, and file, a path.
 // With text, emails has the paths of the files that it came from, one on each line.
 func New(desk ui.Desk, store Store, r ui.Route) ui.Screen {
+	if r.Get("what") == reimport.Tracker {
+		return &trackerScreen{desk: desk, store: store, route: r}
+	}
 	return &screen{desk: desk, store: store, route: r, kind: kindOf(r)}
 }
 
@@ -169,6 +173,10 @@ func (s *screen) read(sheet string, from origin, open func(sheet string) (*intak
 	}, func(t *intake.Table, err error) {
 		if err != nil {
 			s.trouble(err)
+			return
+		}
+		if s.kind.Name == intake.Arrivals.Name && t.NamesPlaces() { // as arrivals alone, they would seem to have no beds
+			s.desk.Go(from.addTo(trackerRoute()))
 			return
 		}
 		s.open, s.photos, s.unsure = open, photos, map[int]bool{}
@@ -314,11 +322,7 @@ func (s *screen) do() {
 
 // undo undoes one of this computer's imports, after confirmation.
 func (s *screen) undo(last intake.Last) {
-	s.desk.Ask(ui.Question{
-		Title: "Undo this import?", Body: "This will undo the import of " + filepath.Base(last.File) + " on every computer. " +
-			"Records that someone has used or changed since the import will be kept.",
-		Verb: "Undo import", Keep: "Keep import", Destructive: true,
-	}, func() {
+	askToUndo(s.desk, last, func() {
 		s.importing = true
 		s.wait("Undoing the import. You can use other pages while you wait.")
 		var undone intake.Undone
@@ -446,4 +450,12 @@ func (s *screen) Help() []ui.HelpSection {
 			"A current stay becomes a booking, so import its host and room first. " +
 			"A future stay becomes a request, unless its status is “Confirmed”."},
 	}
+}
+
+// addTo returns a route that reads the same input.
+func (o origin) addTo(r ui.Route) ui.Route {
+	if len(o.paths) > 0 {
+		return r.Set("file", o.paths[0])
+	}
+	return r.Set("text", string(o.pasted))
 }

@@ -60,7 +60,7 @@ func PlanArrivals(ctx context.Context, store Store, t *Table, o ArrivalOptions) 
 	p := newPlan(t, read, ArrivalColumns)
 	if o.tracker != nil {
 		p.partOf = reimport.Tracker
-	} else if hasHosts(t, read) {
+	} else if t.NamesPlaces() {
 		p.caution("This list also says where people are staying, which an import of arrivals leaves out. " +
 			"Import stays too, or import the file as your tracker (settlectl import tracker).")
 	}
@@ -489,13 +489,4 @@ func alias(label string, f *core.ArrivalFacts) string {
 		s += ", " + f.Airport
 	}
 	return s
-}
-
-// hasHosts reports whether a list of arrivals names a host or place for anyone.
-func hasHosts(t *Table, read *Reading) bool {
-	m := mapStayColumns(t, read.samples)
-	return slices.ContainsFunc([]string{"host", "place", "hotel_place"}, func(key string) bool {
-		column, ok := m[key]
-		return ok && !read.Mapping.uses(column) && len(read.samples[column].cells) > 0
-	})
 }

@@ -131,7 +131,7 @@ func (r *arrivalReader) buddy() (wish core.Wish, name string) {
 	folded := written.Fold(said)
 	first, _, _ := strings.Cut(folded, " ")
 	switch yes, isAnswer := written.YesNo(said); {
-	case said == "":
+	case said == "", folded == "not yet":
 		return core.WishUnsaid, ""
 	case isAnswer && yes:
 		return core.WishYes, ""

@@ -39,6 +39,7 @@ type Tracker struct {
 	guests, withdrawn  []*trackedGuest
 	stays              []*trackedStay
 	hosts              []*trackedHost
+	emptyRooms         []emptyRoom    // among the guests
 	numbered           map[string]int // see completeArrival
 
 	areChecked bool

@@ -41,7 +41,7 @@ type trackedGuest struct {
 }
 
 // plainlyWithdrawn matches a note about the whole row, unlike "Cancelled her taxi".
-var plainlyWithdrawn = regexp.MustCompile(`(?i)^((offer|candidate|application|visa|she|he|has|is|now) )*(` + withdrawnPhrases + `)` +
+var plainlyWithdrawn = regexp.MustCompile(`(?i)^((offer|candidate|application|visa|she|he|has|is|now) )*(dna|never (came|arrived|travelled)|` + withdrawnPhrases + `)` +
 	`( *($|[-–—,.;:(!])| (the |her |his )?(offer|job|post|application|due|because|by|on|as|after|from|\d))`)
 
 // readGuests reads each row's guests and stays.
@@ -59,6 +59,8 @@ func (t *Tracker) readGuests() {
 			t.readRow(origin{sheet, &sheet.table.Rows[i]}, screen, byName)
 		}
 	}
+	// A cancelled stay does not withdraw a guest who has another row.
+	t.withdrawn = slices.DeleteFunc(t.withdrawn, func(g *trackedGuest) bool { return len(byName[wordsOf(g.name)]) > 0 })
 	for _, g := range t.guests {
 		t.completeStays(g)
 	}
@@ -71,6 +73,12 @@ func (t *Tracker) readRow(o origin, screen *screener, byName map[string][]*track
 	}
 	r := t.newStayReader(o, screen.roles)
 	names := r.guestNames()
+	if len(names) == 1 && namesNobody.MatchString(written.Fold(names[0])) {
+		if !isLeftOut {
+			t.listEmptyRoom(r)
+		}
+		return
+	}
 	if len(names) == 0 {
 		t.refuseNameless(r)
 		return
@@ -106,8 +114,7 @@ func (t *Tracker) readRow(o origin, screen *screener, byName map[string][]*track
 // screenRow is [screener.screen], except that a plain note is enough to leave a row out.
 func (t *Tracker) screenRow(o origin, screen *screener) (mark string, isLeftOut bool) {
 	mark, isLeftOut = screen.screen(o.row)
-	note := o.reader().texts("note")
-	if plainlyWithdrawn.MatchString(note) && setbackOf(note) == withdrawn {
+	if note := withdrawalIn(o, screen.roles); note != "" && !isLeftOut {
 		mark = "has the note “" + spreadsheet.Short(note) + "”"
 		isLeftOut = t.answers.All[AskMarked] != MarkedImport
 	} else if setbackOf(screen.section) == withdrawn && mark != "" {
@@ -124,6 +131,40 @@ func (t *Tracker) screenRow(o origin, screen *screener) (mark string, isLeftOut 
 	return mark, isLeftOut
 }
 
+// headsRemarks matches the heading of free text, where "Declined" is not about a buddy or a taxi.
+var headsRemarks = anyWord(`notes?|comments?|remarks?|narrative|info|information|details|updates?|else`)
+
+// withdrawalIn returns a row's note, if it plainly says that the guest is not coming.
+func withdrawalIn(o origin, roles []statusRole) string {
+	for i, role := range roles {
+		note := o.row.Cells[i]
+		if role != remarkStatus || !plainlyWithdrawn.MatchString(note) || !headsRemarks.MatchString(written.Fold(o.sheet.table.Header[i])) {
+			continue
+		}
+		if words := foldedWords(note); !strings.Contains(note, "?") && !hasWord(words, stayedWords) {
+			return note
+		}
+	}
+	return ""
+}
+
+// namesNobody matches what stands in place of a guest's name, on a total or for an empty room.
+var namesNobody = onlyWords(`vacant|empty|free|available|none|nobody|no|one|guest|room|headcount|total|totals|count|key|summary|tb[acd]`)
+
+// listEmptyRoom keeps the host of a row that has no guest.
+func (t *Tracker) listEmptyRoom(r *stayReader) {
+	if s := r.place(mainStay); s != nil && s.kind == withHost && s.mention.name != "" {
+		listing := roomListing{origin: r.origin, name: s.roomName, home: s.mention.home}
+		listing.week, listing.included = r.rent("rent")
+		t.emptyRooms = append(t.emptyRooms, emptyRoom{s.mention, listing})
+	}
+}
+
+type emptyRoom struct {
+	host    hostDetails
+	listing roomListing
+}
+
 func (t *Tracker) refuseNameless(r *stayReader) {
 	hasDetails := !r.landing.IsZero() || slices.ContainsFunc([]string{"from", "hotel_from", "email"}, func(key string) bool { return r.answer(key) != "" })
 	if hasDetails {
@@ -131,14 +172,18 @@ func (t *Tracker) refuseNameless(r *stayReader) {
 	}
 }
 
-var onlyTitle = regexp.MustCompile(`(?i)^(mr|mrs|ms|miss|dr)\.?$`)
+var (
+	onlyTitle = regexp.MustCompile(`(?i)^(mr|mrs|ms|miss|dr)\.?$`)
+	isChild   = regexp.MustCompile(`(?i)\b(kids?|child(ren)?|baby|dependa?e?nts?|one|guest)\b`)
+)
 
 // guestNames returns the people on a row. In "Aileen & Paolo Soriano", both have the last name.
 func (r *stayReader) guestNames() []string {
 	full := r.fullName()
-	parts := betweenGuests.Split(cmp.Or(r.answer("name"), r.answer("given_name")+" "+r.answer("family_name")), core.MaxPeople)
+	cell := cmp.Or(r.answer("name"), r.answer("given_name")+" "+r.answer("family_name"))
+	parts := betweenGuests.Split(strings.ReplaceAll(cell, "+", "&"), core.MaxPeople)
 	isNoPerson := func(part string) bool {
-		return onlyTitle.MatchString(part) || !looksLikeAName(part) || stayKindIn(part) == withFamily || strings.Contains(part, ",")
+		return onlyTitle.MatchString(part) || !looksLikeAName(part) || stayKindIn(part) == withFamily || isChild.MatchString(part) || strings.Contains(part, ",")
 	}
 	if full == "" {
 		return nil

@@ -288,6 +288,14 @@ func (t *Tracker) findHosts(v command.View) error {
 			s.host.stays = append(s.host.stays, s)
 		}
 	}
+	for _, room := range t.emptyRooms {
+		o := room.listing.origin
+		if match := f.find(room.host, o, mainStay, t.answers.Org); match.host != nil {
+			t.listRoom(match.host, room.listing)
+		} else {
+			t.refused = append(t.refused, o.line(room.host.name, match.refusal))
+		}
+	}
 	for _, h := range t.hosts {
 		f.compareWithStops(h)
 	}
@@ -447,6 +455,7 @@ var startsWithTitle = regexp.MustCompile(`(?i)^(?:(?:mr|mrs|ms|miss|mx|dr|prof)\
 
 // tidyHostName only keeps a title if there is no first name.
 func tidyHostName(name string) string {
+	name = strings.Join(strings.Fields(name), " ")
 	if bare := startsWithTitle.ReplaceAllString(name, ""); !hostNameOf(bare).isShort() {
 		return bare
 	}
@@ -466,6 +475,9 @@ func (f *hostFinder) join(h *trackedHost, d hostDetails, o origin) {
 	}
 
 	h.phone, h.email = h.listed.phone, h.listed.email
+	if isOneCase := h.name == strings.ToUpper(h.name) || h.name == strings.ToLower(h.name); isOneCase && strings.EqualFold(tidyHostName(d.name), h.name) {
+		h.name = tidyHostName(d.name)
+	}
 	isSameHome := func(known homeAddress) bool { return known.compare(d.home) != differs }
 	if i := slices.IndexFunc(h.homes, isSameHome); i >= 0 {
 		h.homes[i] = h.homes[i].or(d.home)

@@ -283,6 +283,7 @@ func (r *reader) rent(key string) (week core.Pence, included core.Included) {
 		return 0, 0
 	}
 
+	r.dropAside(key)
 	week, _ = r.money(key)
 	included, _ = r.included()
 	words := written.Fold(said + " " + r.heading(key))
@@ -290,6 +291,15 @@ func (r *reader) rent(key string) (week core.Pence, included core.Included) {
 		included |= core.IncludesBills
 	}
 	return week, included
+}
+
+// forTheRoom matches words after a rent that do not change it, unlike "each".
+var forTheRoom = regexp.MustCompile(`(?i)[ ,(-]*\b((in )?total )?(for (both|two|2|the (couple|room|pair))|between them|joint(ly)?|shared|all in)\)?$`)
+
+func (r *reader) dropAside(key string) {
+	if i, ok := r.column(key); ok {
+		r.row.Cells[i] = forTheRoom.ReplaceAllString(r.row.Cells[i], "")
+	}
 }
 
 // dearestNight tells the price of a night from that of a whole stay.

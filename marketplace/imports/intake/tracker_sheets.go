@@ -98,7 +98,7 @@ func (o origin) reader() *reader {
 }
 
 var (
-	namesHostsSheet = regexp.MustCompile(`^(our |approved |current )?(hosts?|rooms?|landlords?|homes|providers)( list| details| families| and rooms)?$`)
+	namesHostsSheet = anyWord(`hosts?|rooms?|landlords?|homes|providers|properties`)
 	namesOtherSheet = regexp.MustCompile(`\b(budd(y|ies)|volunteers?|drivers?|mentors?|lookups?|lists|summary|instructions)\b`)
 )
 
@@ -138,6 +138,9 @@ func (t *Tracker) readSheets(file *TrackerFile) error {
 	if len(unused) > 0 {
 		t.note("Settle has not used these sheets: %s.", plural.And(unused))
 	}
+	if !slices.ContainsFunc(t.sheets, (*trackerSheet).hasPlaces) {
+		t.note("Settle cannot find a column that says where people are staying. If there is one, select it under “Columns”.")
+	}
 	for _, sheet := range t.sheets {
 		t.describeColumns(sheet)
 	}
@@ -145,6 +148,10 @@ func (t *Tracker) readSheets(file *TrackerFile) error {
 		t.describeHostColumns(sheet)
 	}
 	return nil
+}
+
+func (s *trackerSheet) hasPlaces() bool {
+	return slices.ContainsFunc([]string{"host", "place", "address", "hotel_place"}, s.reading.Mapping.has)
 }
 
 // mapSheet finds a table's columns, and then applies the user's choices.
@@ -161,6 +168,7 @@ func (t *Tracker) mapSheet(source *Table, ofHosts bool) *trackerSheet {
 		m.addByRules(table, samples, hostRules)
 	} else {
 		m.addStartBesideEnd(table)
+		m.addHostsContact(table, samples)
 		m.addByRules(table, samples, guestRules)
 		m.addGuestColumns(table, samples, a)
 	}
@@ -214,7 +222,7 @@ func (t *Tracker) describeColumns(sheet *trackerSheet) {
 			continue
 		}
 
-		name := cmp.Or(c.Heading, fmt.Sprint("Column ", i+1))
+		name := cmp.Or(strings.TrimPrefix(c.Heading, table.upper[i]+" "), fmt.Sprint("Column ", i+1))
 		heading := name
 		for n := 2; taken[guests.HeadingKey(heading)]; n++ {
 			heading = fmt.Sprint(name, " ", n)

@@ -185,6 +185,9 @@ func (d *describer) list(n *access.Node, l *listView, in surroundings) {
 		}
 		item := &access.Node{Role: access.Item, Position: i + 1, Count: count, Press: func() { l.tapped(i) }}
 		item.Name, item.Hint = rowWords(row)
+		if r, ok := row.(*gridRow); ok && r.g.sheet != nil {
+			d.sheetRow(item, r)
+		}
 		item.Key = [2]any{i, item.Name}        // an action must not reach another row that has taken its place
 		if d.search != nil && i == l.current { // each letter interrupts speech, so the option must be spoken again
 			item.Key = [2]any{item.Key, d.search.Value}
@@ -202,6 +205,15 @@ func (d *describer) list(n *access.Node, l *listView, in surroundings) {
 	if d.allRows && len(n.Children) < count {
 		n.Name = fmt.Sprintf("%d of this list’s %d rows follow. Close this panel to read the others.", len(n.Children), count)
 	}
+}
+
+// sheetRow reads the current cell in the current row. Any other row is read whole, so pressing it opens its first cell.
+func (d *describer) sheetRow(item *access.Node, r *gridRow) {
+	if row := r.index; d.allRows || !r.state.current {
+		item.Press = func() { r.g.Open(row, 0) }
+		return
+	}
+	item.Name, item.Hint = r.cellWords()
 }
 
 // spareRow returns a row that is never drawn, and loads no photos.

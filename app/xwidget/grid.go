@@ -42,6 +42,7 @@ type Grid struct {
 	body        *fyne.Container
 	cells       []Cell
 	ticks       *gridTicks        // nil without boxes
+	sheet       *gridSheet        // nil unless it has a current column
 	reorder     func(order []int) // nil unless the grid sorts its rows itself
 }
 
@@ -56,7 +57,7 @@ func NewTwoLineGrid[T any](columns []Column[T], rows Rows[T]) *Grid {
 func newGrid[T any](columns []Column[T], rows Rows[T], twoLines bool) *Grid {
 	g := &Grid{count: rows.Len, twoLines: twoLines, cells: make([]Cell, len(columns))}
 	for _, c := range columns {
-		column := gridColumn{title: c.Title, sort: c.Sort, width: c.Width, flex: cmp.Or(c.Flex, 1), hideBelow: c.HideBelow}
+		column := gridColumn{title: c.Title, sort: c.Sort, width: c.Width, flex: cmp.Or(c.Flex, 1), growth: c.Flex, hideBelow: c.HideBelow}
 		if c.Right {
 			column.align = fyne.TextAlignTrailing
 		}
@@ -81,11 +82,7 @@ func newGrid[T any](columns []Column[T], rows Rows[T], twoLines bool) *Grid {
 	}
 	g.header = newGridHeader(g)
 	g.list = newListView(g.Len, func(l *listView) listRow { return newGridRow(g, l) })
-	g.list.activate = func(i int) {
-		if g.OnActivated != nil {
-			g.OnActivated(i)
-		}
-	}
+	g.list.activate = g.activate
 	g.list.moved = func(i int) {
 		if g.OnMoved != nil {
 			g.OnMoved(i)
@@ -172,7 +169,11 @@ func (g *Grid) spans(width float32) []columnSpan {
 		if g.ticks != nil {
 			indent = tickWidth
 		}
-		g.cachedSpans = spans(g.columns, width-indent, g.cachedSpans)
+		if g.sheet == nil {
+			g.cachedSpans = spans(g.columns, width-indent, g.cachedSpans)
+		} else {
+			g.cachedSpans = sheetSpans(g.columns, g.sheet.skipped, width-indent)
+		}
 		for i := range g.cachedSpans {
 			g.cachedSpans[i].x += indent
 		}

@@ -30,6 +30,7 @@ type Column[T any] struct {
 type gridColumn struct {
 	title, sort            string
 	width, flex, hideBelow float32
+	growth                 float32 // the flex of a sheet's column, which may be 0
 	align                  fyne.TextAlign
 }
 

@@ -9,9 +9,9 @@ import (
 	"settle.example/settle/internal/plural"
 )
 
-// dropped returns the columns that are hidden at a width.
+// dropped returns the columns that are hidden at a width. A sheet scrolls instead.
 func (g *Grid) dropped(width float32) (columns []int) {
-	if width <= 0 || g.Len() == 0 {
+	if width <= 0 || g.Len() == 0 || g.sheet != nil {
 		return nil
 	}
 	for i, s := range g.spans(width) {

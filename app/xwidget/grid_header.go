@@ -22,6 +22,7 @@ type gridHeader struct {
 	g      *Grid
 	cursor int
 	over   int
+	onLink bool
 }
 
 func newGridHeader(g *Grid) *gridHeader {
@@ -47,6 +48,7 @@ func (h *gridHeader) step(by int) {
 	for i := h.cursor + by; i >= 0 && i < len(columns); i += by {
 		if columns[i].sort != "" {
 			h.cursor = i
+			h.g.revealColumn(i)
 			h.Refresh()
 			return
 		}
@@ -71,17 +73,19 @@ func (h *gridHeader) TypedKey(ev *fyne.KeyEvent) {
 }
 
 func (h *gridHeader) at(x float32) int {
-	for i, s := range h.g.spans(h.Size().Width) {
-		if s.shown && x >= s.x-gridGap/2 && x < s.x+s.width+gridGap/2 {
-			return i
-		}
+	if h.linkAt(x) != 0 {
+		return -1
 	}
-	return -1
+	return h.g.columnAt(x, h.Size().Width)
 }
 
-// Tapped sorts by the column under the pointer.
+// Tapped sorts by the column under the pointer, or scrolls a sheet.
 func (h *gridHeader) Tapped(ev *fyne.PointEvent) {
 	defer fault.Recover()
+	if by := h.linkAt(ev.Position.X); by != 0 {
+		h.g.turnColumns(by)
+		return
+	}
 	if SecondClick(ev) {
 		return
 	}
@@ -94,6 +98,7 @@ func (h *gridHeader) Tapped(ev *fyne.PointEvent) {
 
 // MouseMoved shows which column is under the pointer.
 func (h *gridHeader) MouseMoved(ev *desktop.MouseEvent) {
+	h.onLink = h.linkAt(ev.Position.X) != 0
 	if over := h.at(ev.Position.X); over != h.over {
 		h.over = over
 		h.Refresh()
@@ -106,9 +111,10 @@ func (h *gridHeader) MouseOut() {
 	h.control.MouseOut()
 }
 
-// Cursor returns a hand over a title that sorts.
+// Cursor returns a hand over a link, or a title that sorts.
 func (h *gridHeader) Cursor() desktop.Cursor {
-	if h.over >= 0 && h.over < len(h.g.columns) && h.g.columns[h.over].sort != "" {
+	sorts := h.over >= 0 && h.over < len(h.g.columns) && h.g.columns[h.over].sort != ""
+	if sorts || h.onLink {
 		return desktop.PointerCursor
 	}
 	return desktop.DefaultCursor
@@ -138,6 +144,10 @@ func (h *gridHeader) CreateRenderer() fyne.WidgetRenderer {
 		r.titles = append(r.titles, t)
 		r.objects = append(r.objects, t)
 	}
+	for i := range r.links {
+		r.links[i] = newText(look.TextCaption, true)
+		r.objects = append(r.objects, r.links[i])
+	}
 	r.Refresh()
 	return r
 }
@@ -148,6 +158,7 @@ type gridHeaderRenderer struct {
 	line, mark, bar *canvas.Rectangle
 	arrow           *canvas.Image
 	titles          []*canvas.Text
+	links           [2]*canvas.Text
 }
 
 func (r *gridHeaderRenderer) MinSize() fyne.Size { return fyne.NewSize(160, gridHead) }
@@ -158,6 +169,8 @@ func (r *gridHeaderRenderer) Layout(size fyne.Size) {
 	h, g := r.h, r.h.g
 	setBounds(r.line, 0, size.Height-1, size.Width, 1)
 	r.mark.Hidden, r.bar.Hidden = true, true
+	links := h.columnLinks(size.Width)
+	r.drawLinks(links, size.Height)
 	for i, s := range h.titleSpans(size.Width) {
 		t, c := r.titles[i], g.columns[i]
 		t.Hidden = !s.shown
@@ -172,7 +185,7 @@ func (r *gridHeaderRenderer) Layout(size fyne.Size) {
 			setBounds(r.mark, s.x-gridGap/2, 0, s.width+gridGap, size.Height)
 			setBounds(r.bar, s.x-gridGap/2, size.Height-look.ButtonEdge, s.width+gridGap, look.ButtonEdge)
 		}
-		room, x := s.width, s.x
+		room, x := roomBesideLinks(links, i, s), s.x
 		if i == g.sortColumn() {
 			room -= arrowSide + 4
 			words := min(room, ceil(cellTagFont.advance(c.title)))

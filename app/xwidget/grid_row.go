@@ -24,7 +24,8 @@ type gridRow struct {
 	background *plain
 	bar, line  *canvas.Rectangle
 	cells      []gridCell
-	tick       *rowTick // nil in a grid without boxes
+	tick       *rowTick          // nil in a grid without boxes
+	cursor     *canvas.Rectangle // nil unless the grid is a sheet
 	loaded     bool
 	width      float32
 }
@@ -34,9 +35,12 @@ type gridCell struct {
 	text, second, tag       *canvas.Text
 	tagBackground, skeleton *canvas.Rectangle
 	shows                   Cell
-	width                   float32
+	span                    columnSpan
 	textCut                 bool // shows.Text does not fit
 }
+
+// undrawn is the span of a cell that must be drawn again.
+var undrawn = columnSpan{width: -1}
 
 func (c *gridCell) tagText() string { return cmp.Or(c.shows.Warning, c.shows.Tag) }
 
@@ -45,7 +49,7 @@ func newGridRow(g *Grid, l *listView) *gridRow {
 	for range g.columns {
 		c := gridCell{
 			text: newText(look.TextBody, false), second: newText(look.TextCaption, false), tag: newText(look.TextCaption, true),
-			tagBackground: canvas.NewRectangle(noColour), skeleton: canvas.NewRectangle(noColour), width: -1,
+			tagBackground: canvas.NewRectangle(noColour), skeleton: canvas.NewRectangle(noColour), span: undrawn,
 		}
 		c.tagBackground.CornerRadius, c.skeleton.CornerRadius = look.ControlRadius, look.ControlRadius
 		c.tag.Alignment = fyne.TextAlignCenter
@@ -53,6 +57,10 @@ func newGridRow(g *Grid, l *listView) *gridRow {
 	}
 	if g.ticks != nil {
 		r.tick = newRowTick()
+	}
+	if g.sheet != nil {
+		r.cursor = canvas.NewRectangle(noColour)
+		r.cursor.Hidden = true
 	}
 	r.list = l
 	r.extend(r)
@@ -76,6 +84,7 @@ func (r *gridRow) fill(i int, state rowState) {
 		r.drawTick()
 	}
 	r.fillCells()
+	r.drawCursor()
 }
 
 // clearSecond drops second lines, which a plain grid does not show.
@@ -91,10 +100,10 @@ func (r *gridRow) fillCells() {
 	spans := r.g.spans(width)
 	for i := range r.cells {
 		c := &r.cells[i]
-		if c.shows == r.g.cells[i] && c.width == spans[i].width && r.width == width {
+		if c.shows == r.g.cells[i] && c.span == spans[i] && r.width == width {
 			continue
 		}
-		c.shows, c.width = r.g.cells[i], spans[i].width
+		c.shows, c.span = r.g.cells[i], spans[i]
 		r.drawCell(i, spans[i])
 	}
 	r.width = width
@@ -211,7 +220,7 @@ func (r *gridRow) paintBackground() {
 	}
 	paint(r.line, line, nil, 0)
 	for i := range r.cells {
-		r.cells[i].width = -1 // force a redraw
+		r.cells[i].span = undrawn
 	}
 }
 
@@ -244,6 +253,9 @@ func (r *gridRow) CreateRenderer() fyne.WidgetRenderer {
 	if r.tick != nil {
 		all = append(all, r.tick.box, r.tick.mark)
 	}
+	if r.cursor != nil {
+		all = append(all, r.cursor)
+	}
 	r.paintBackground()
 	return &gridRowRenderer{all, r}
 }
@@ -273,8 +285,9 @@ func (rr *gridRowRenderer) Refresh() {
 func (rr *gridRowRenderer) redraw() {
 	r := rr.r
 	r.drawTick()
+	r.drawCursor()
 	for i, s := range r.g.spans(r.Size().Width) {
-		r.cells[i].width = s.width
+		r.cells[i].span = s
 		r.drawCell(i, s)
 	}
 	r.width = r.Size().Width

@@ -78,13 +78,16 @@ func (r *gridRow) drawTick() {
 	setBounds(r.tick.mark, gridSide+4, y+4, 20, 20)
 }
 
-// Tapped ticks the row if the click was on its box, and otherwise opens it.
+// Tapped ticks the row if the click was on its box, and otherwise opens it, or the cell of a sheet.
 func (r *gridRow) Tapped(ev *fyne.PointEvent) {
 	defer fault.Recover()
 	if SecondClick(ev) {
 		return
 	}
 	if r.tick == nil || ev == nil || ev.Position.X >= gridSide+tickWidth {
+		if r.g.sheet != nil && ev != nil {
+			r.g.SelectColumn(r.g.columnAt(ev.Position.X, r.Size().Width))
+		}
 		r.rowBase.Tapped(ev)
 		return
 	}

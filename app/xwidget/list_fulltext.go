@@ -139,6 +139,9 @@ func (r *gridRow) cutShort(x float32) (texts []string, left float32) {
 		if !r.loaded || !s.shown || x != wholeRow && (x < s.x-gridGap/2 || x >= s.x+s.width+gridGap/2) {
 			continue
 		}
+		if x == wholeRow && r.g.sheet != nil && i != r.g.sheet.column {
+			continue
+		}
 		if len(texts) == 0 {
 			left = s.x
 		}

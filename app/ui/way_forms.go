@@ -39,7 +39,7 @@ func formFor(desk Desk, w command.Way) (ActForm, bool) {
 		return arrivalForm(desk, c), w.Open
 	case arrivals.Arrange:
 		if c.Gap == core.GapBed {
-			return arrangeForm(desk, c), true
+			return OtherStayForm(desk, c, nil), true
 		}
 	case probable.Stayed:
 		return stayedForm(desk, c), true
@@ -53,38 +53,6 @@ func formFor(desk Desk, w command.Way) (ActForm, bool) {
 		return AddressForm(c), true
 	}
 	return ActForm{}, false
-}
-
-// RecordHotel opens the form for a bed outside Settle. saved may be nil.
-func RecordHotel(desk Desk, guest core.ID, nights core.Range, saved func(command.Receipt)) {
-	form := arrangeForm(desk, arrivals.Arrange{Arrival: guest, Gap: core.GapBed, Nights: nights})
-	form.Done = saved
-	form.Show(desk)
-}
-
-func arrangeForm(desk Desk, c arrivals.Arrange) ActForm {
-	field, read := NightsField(desk, c.Nights)
-	address := xwidget.NewTextField("")
-	where := xwidget.NewField("Address and phone number (optional)", "Hosts and volunteers cannot read this. It goes in the arrival pack.", address)
-	ownHome := xwidget.NewCheckBox("They have their own home", nil)
-	instead := xwidget.NewField("Own home", "Settle will ignore the details above, and stop asking for a bed or a next home.", ownHome)
-	return ActForm{
-		Title: "Record a bed arranged elsewhere", Verb: "Save", Toast: doneToast(c), Fields: []*xwidget.Field{field, where, instead},
-		Body: "Use this form for a hotel, a stay with family or a room that must be kept private. " +
-			"Settle will not count these nights unless you book them later. " +
-			"You will still be reminded about any other nights without a bed.",
-		Command: func() command.Command {
-			if ownHome.Checked {
-				return arrivals.RecordOwnHome{Arrival: c.Arrival}
-			}
-			var ok bool
-			if c.Nights, ok = read(); !ok {
-				return nil
-			}
-			c.Place.Address = address.Text()
-			return c
-		},
-	}
 }
 
 // openRequest lets a lead check a request before it is sent. Guests who share get a form of their own, because a room's

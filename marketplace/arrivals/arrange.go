@@ -17,6 +17,8 @@ type Arrange struct {
 
 	// Place describes a bed, and is sealed to the arrival's leads. Whatever it leaves empty stays as it is.
 	Place guests.OtherPlace
+	// Clears makes Place the whole description, so that a form can remove a price.
+	Clears bool
 	// Replaces is the bed whose dates are being changed, if any.
 	Replaces core.Ref
 }
@@ -48,7 +50,10 @@ func (c Arrange) Decide(v command.View) ([]core.Draft, error) {
 	if err != nil {
 		return nil, err
 	}
-	place, err := checkPlace(c.Place.Over(was))
+	if !c.Clears {
+		c.Place = c.Place.Over(was)
+	}
+	place, err := checkPlace(c.Place)
 	if err != nil {
 		return nil, err
 	}

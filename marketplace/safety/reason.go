@@ -25,10 +25,7 @@ func (c guarded) Decide(v command.View) ([]core.Draft, error) {
 	if err == nil {
 		drafts, err = withRemindersToBook(v, drafts)
 	}
-	left, _ := c.Command.(bookings.MarkLeft)
-	if correction, ok := c.Command.(bookings.CorrectBooking); ok {
-		left = correction.Departure()
-	}
+	left := departureIn(c.Command)
 	if err == nil && left.Reason == core.ReasonOther && !left.DropReason && !left.Booking.IsZero() {
 		err = keepPrivateReason(v, left.Booking, drafts)
 	}
@@ -55,6 +52,23 @@ func (c guarded) Decide(v command.View) ([]core.Draft, error) {
 		}
 		return nil
 	})
+}
+
+// departureIn returns the departure whose reason may need guarding even if no draft has it. It is zero if there is none.
+func departureIn(c command.Command) bookings.MarkLeft {
+	switch c := c.(type) {
+	case bookings.MarkLeft:
+		return c
+	case bookings.CorrectBooking:
+		return c.Departure()
+	case command.Batch:
+		for _, each := range c.Commands {
+			if left := departureIn(each); left.Reason == core.ReasonSafety && c.Each == nil {
+				return left
+			}
+		}
+	}
+	return bookings.MarkLeft{}
 }
 
 func givesSafety(d core.Draft) bool {

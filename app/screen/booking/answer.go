@@ -180,7 +180,7 @@ func (s *screen) cancel() {
 	form.Show(s.desk)
 }
 
-// askHowItEnds follows a hotel, or a cancellation that only recorded the arrival. Both leave the stay running.
+// askHowItEnds follows a cancellation that only recorded the arrival, which leaves the stay running.
 func (s *screen) askHowItEnds(command.Receipt) {
 	ui.LoadOrFail(s.desk, new(ui.Latest), s.read, func(b pageData) {
 		if b.State != core.StateArrived || b.Clearance.Stopped { // a stop has its own task, and the host must not hear

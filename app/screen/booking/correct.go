@@ -3,6 +3,7 @@ package booking
 import (
 	"cmp"
 	"context"
+	"strings"
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/container"
@@ -44,6 +45,17 @@ type correctionForm struct {
 
 // change opens at the dates, which are what usually changes.
 func (s *screen) change() { s.changeAt(datesSlip) }
+
+// changeRent opens at the first of the slips about the rent.
+func (s *screen) changeRent() {
+	for _, slip := range s.slips() {
+		if strings.HasPrefix(slip.label, rentSlip) {
+			s.changeAt(slip.label)
+			return
+		}
+	}
+	s.changeAt("")
+}
 
 // changeAt starts with one slip chosen, if it is offered. If not, a lone slip is chosen.
 func (s *screen) changeAt(first string) {
@@ -174,9 +186,7 @@ func (f *correctionForm) preview() {
 		case p != nil:
 			f.showOutcome(c, *p)
 		}
-		if dialog := f.desk.Window().Canvas().Overlays().Top(); dialog != nil {
-			dialog.Refresh()
-		}
+		ui.RefreshDialog(f.desk)
 	})
 }
 

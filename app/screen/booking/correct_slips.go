@@ -29,7 +29,7 @@ type slipPart struct {
 	fill      func(c *bookings.CorrectBooking, mark bool) (ready bool)
 }
 
-const datesSlip = "The dates"
+const datesSlip, rentSlip = "The dates", "The rent"
 
 // slips returns what this user can change or correct.
 func (s *screen) slips() (all []slip) {
@@ -51,10 +51,10 @@ func (s *screen) slips() (all []slip) {
 		if s.newRentFrom() < s.today() {
 			from = "the last night"
 		}
-		offer(true, "The rent, from "+from, (*correctionForm).newRent)
-		offer(true, "The rent, from the start of the stay", (*correctionForm).rent)
+		offer(true, rentSlip+", from "+from, (*correctionForm).newRent)
+		offer(true, rentSlip+", from the start of the stay", (*correctionForm).rent)
 	} else {
-		offer(proposes || counts, "The rent", (*correctionForm).rent)
+		offer(proposes || counts, rentSlip, (*correctionForm).rent)
 	}
 	offer(counts && b.pay.MayChange, "Who pays", (*correctionForm).payer)
 	offer(s.can(core.ActUndoArrived), "The guest has not arrived yet", (*correctionForm).notArrived)

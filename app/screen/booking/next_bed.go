@@ -12,17 +12,6 @@ import (
 	"settle.example/settle/marketplace/core"
 )
 
-// mayRecordHotel is false for guests who share, because each has their own plans.
-func (s *screen) mayRecordHotel() bool {
-	return s.mayRehouse() && s.b.People == 1 && s.remainingStay().Whole()
-}
-
-// recordHotel only asks about ending the stay, because the host would see that.
-func (s *screen) recordHotel() {
-	s.closeRooms()
-	ui.RecordHotel(s.desk, s.ownGuest(), s.remainingStay().Dates, s.askHowItEnds)
-}
-
 // askWhereNext follows a change that may have ended a stay early. was is the day on which it was to end.
 func (s *screen) askWhereNext(was core.Date) {
 	if !s.mayRehouse() || s.isOwnRoom() || s.b.People > 1 { // a host is not shown where a guest went
@@ -42,7 +31,7 @@ func (s *screen) askWhereNext(was core.Date) {
 		stay.Dates = core.Range{From: max(nights.From, s.today()), To: was}
 		s.choose("Where is "+guest.Name+" going?", "They have no bed recorded from "+nights.From.Long()+". The host will not see your answer.",
 			option{"Their own home", func() { s.desk.Act(arrivals.RecordOwnHome{Arrival: id}, "Their own home has been recorded.", nil) }},
-			option{"Hotel or family", func() { ui.RecordHotel(s.desk, id, nights, nil) }},
+			option{"Hotel or family", func() { ui.RecordHotel(s.desk, id, nights) }},
 			option{"Find a room", func() { s.desk.Go(stay.On(ui.To(ui.PageFind))) }})
 	})
 }

@@ -70,22 +70,3 @@ func TestAHostIsNotAskedWhereAGuestWent(t *testing.T) {
 	expect.Equal(t, s.Booking(id).State, core.StateEndedEarly)
 	expect.Equal(t, d.LastDialog().Closed, true)
 }
-
-func TestAHotelCanBeRecordedForAGuestWhoIsStaying(t *testing.T) {
-	s := smallscheme.New(t)
-	room := s.Room(s.Member("Ruth Adams"))
-	guest := s.Guest("Anju", 1)
-	id := s.MoveIn(room, guest)
-	d := openChange(s, s.Founder, id)
-	uitest.Choose(t, d, "Move to another room")
-	uitest.Button(d.Sheets[0].Content, "Record a hotel").OnTapped()
-	uitest.Answer(t, d, "Save")
-	expect.Equal(t, s.Arrival(guest).Arranged[0].Days, core.Range{From: s.Today(), To: s.Today() + 21})
-	expect.Equal(t, s.Booking(id).State, core.StateArrived)
-	uitest.Answer(t, d, "They have left")
-	enterDay(d, s.Today())
-	uitest.Choose(t, d, core.ReasonPlansChanged.Label())
-	uitest.Answer(t, d, "Record departure")
-	expect.Equal(t, s.Booking(id).State, core.StateEndedEarly)
-	expect.Equal(t, d.LastDialog().Closed, true) // she has a bed, so there is nothing to ask
-}

@@ -7,6 +7,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"settle.example/settle/app/look"
+	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/forms"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/plural"
@@ -149,9 +150,7 @@ func (s *screen) explainSafety(choose *xwidget.Select, f *xwidget.Field, about f
 			f.Hint = forms.SafetyReasonHint(about())
 		}
 		f.Refresh()
-		if dialog := s.desk.Window().Canvas().Overlays().Top(); dialog != nil {
-			dialog.Refresh()
-		}
+		ui.RefreshDialog(s.desk)
 	}
 	choose.OnChanged = func(xwidget.Option) { update() }
 	return update

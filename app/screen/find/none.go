@@ -118,7 +118,7 @@ func (s *screen) putWays(ways []bookings.SearchWay, advice string) {
 		buttons.Add(xwidget.NewButton(xwidget.Secondary, w.Words+": "+count, func() { s.apply(s.c.changed(w.Search)) }))
 	}
 	if !s.c.Arrival.IsZero() && s.mayBook() && s.c.Whole() {
-		buttons.Add(xwidget.NewButton(xwidget.Secondary, "Record a hotel", func() { ui.RecordHotel(s.desk, s.c.Arrival, s.c.Dates, nil) }))
+		buttons.Add(xwidget.NewButton(xwidget.Secondary, "Record a hotel", func() { ui.RecordHotel(s.desk, s.c.Arrival, s.c.Dates) }))
 	}
 	column.Add(xwidget.Inset(look.Space8, 0, look.Space8, 0, buttons))
 	s.put(xwidget.NewScroll(xwidget.Inset(look.Space16, look.Space16, look.Space16, look.Space16, xwidget.FormColumn(760, column))))

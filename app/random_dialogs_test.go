@@ -30,6 +30,7 @@ import (
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/diary"
+	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/members"
 	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/rooms"
@@ -269,6 +270,16 @@ var situations = map[string]func(*randomUser) core.ID{
 	"arrival": (*randomUser).addArrival,
 	"room":    func(u *randomUser) core.ID { return u.addRoom(core.ID{}) },
 	"couple":  func(u *randomUser) core.ID { return u.book(u.addArrival(), u.addArrival()) },
+	"own-column": func(u *randomUser) core.ID {
+		guest := u.addArrival()
+		u.act(arrivals.SetOwnColumns{Arrival: guest, Cells: guests.OwnColumns{{Heading: "Ward", Text: "Elm"}}})
+		return guest
+	},
+	"confirmed": func(u *randomUser) core.ID {
+		booking := u.book(u.addArrival())
+		u.act(bookings.ConfirmBooking{Booking: booking})
+		return booking
+	},
 	"reminder": func(u *randomUser) core.ID {
 		guest := u.addArrival()
 		u.act(diary.Add{About: guest, Text: "Do not book yet", Due: core.DateOf(u.now())})

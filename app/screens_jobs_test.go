@@ -171,8 +171,8 @@ func TestTheGuestsPageStartsWithHerStay(t *testing.T) {
 	uitest.Wants(t, page(h.lea), "needs another room")
 	uitest.Lacks(t, page(h.lea), "Test Lane", "Staying with")
 	h.world.Do(h.lea, arrivals.Arrange{Arrival: h.guest, Gap: core.GapBed, Nights: core.Range{From: tonight, To: tonight + 3}, Place: guests.OtherPlace{Address: "Mill Hotel"}})
-	uitest.Wants(t, page(h.lea), "Staying in a bed arranged outside Settle", "Sunday 15 March")
-	expect.Equal(t, hasChange(), false)
+	uitest.Wants(t, page(h.lea), "Staying at Mill Hotel", "Sunday 15 March")
+	uitest.Lacks(t, page(h.lea), "Test Lane")
 	uitest.Lacks(t, page(h.hana), "Mill Hotel", "outside Settle")
 }
 
@@ -432,4 +432,42 @@ func TestALeadWhoExtendsPastTheNextHomeIsNotAskedTwice(t *testing.T) {
 	expect.NoError(t, err)
 	expect.Equal(t, b.Dates.To, placingNights.To+14)
 	expect.Equal(t, b.Gap.Cause, command.CauseNone)
+}
+
+func TestAHotelIsRecordedAndChangedFromArrivals(t *testing.T) {
+	const tonight, rent = 2, 4
+	p := newUnrecordedStay(t, buildSettlectl(t))
+	p.do(bookings.MarkArrived{Booking: p.booking, On: placingNights.From})
+	p.open(ui.To(ui.PageArrivals), fyne.NewSize(1366, 768))
+	sheet := func() *xwidget.Grid { return uitest.All[*xwidget.Grid](p.window.Content())[0] }
+	dialog := p.window.Canvas().Overlays().Top
+	choose := func(label string) {
+		for _, list := range uitest.All[*xwidget.Select](dialog()) {
+			if i := slices.IndexFunc(list.Options, func(o xwidget.Option) bool { return o.Label == label }); i >= 0 {
+				list.SetValue(list.Options[i].Value)
+				list.OnChanged(list.Options[i])
+			}
+		}
+		p.idle()
+	}
+	expect.Equal(t, sheet().Cells(0)[tonight].Text, "With Hana Host")
+
+	sheet().Open(0, tonight)
+	p.idle()
+	choose("Move to a hotel or family")
+	uitest.All[*xwidget.TextField](dialog())[0].SetText("Mill Hotel, Guildford")
+	choose(core.ReasonTooFar.Label())
+	p.press("Save")
+	p.idle()
+	expect.Equal(t, dialog() == nil, true, "there is nothing more to ask")
+	p.shell.Back()
+	p.idle()
+	expect.Equal(t, sheet().Cells(0)[tonight].Text, "Mill Hotel")
+
+	sheet().Open(0, rent)
+	p.idle()
+	uitest.All[*xwidget.MoneyField](dialog())[0].SetText("79")
+	p.press("Save")
+	p.idle()
+	expect.Equal(t, sheet().Cells(0)[rent].Text, "£79", "saving returns to Arrivals")
 }

@@ -372,14 +372,18 @@ type shownNeeds struct {
 	page        ui.Route
 }
 
-// needsIn reads a list of arrivals in which the pickup follows the bed.
+// needsIn reads a list of arrivals. It gives a bed that is still to come by its place.
 func needsIn(desk tour, r ui.Route) map[string]shownNeeds {
-	const bedColumn = 2
+	const bedColumn, pickupColumn = 2, 5
 	grid, all := uitest.All[*xwidget.Grid](desk.open(r))[0], map[string]shownNeeds{}
 	for i := range grid.Len() {
 		grid.OnActivated(i)
 		cells := grid.Cells(i)
-		all[cells[0].Text] = shownNeeds{cells[bedColumn], cells[bedColumn+1], desk.Routes[len(desk.Routes)-1]}
+		bed := cells[bedColumn]
+		if strings.HasPrefix(bed.Text, "From ") {
+			bed.Text = bed.Secondary
+		}
+		all[cells[0].Text] = shownNeeds{bed, cells[pickupColumn], desk.Routes[len(desk.Routes)-1]}
 	}
 	return all
 }
@@ -404,7 +408,8 @@ func checkNeeds(t *testing.T, desk tour, org string) {
 
 // agreesWith reports whether a page has a cell's status. A cell with a name has a warning unless its status is settled.
 func agreesWith(page fyne.CanvasObject, cell xwidget.Cell) bool {
-	hasName := cell.Tag == "" && strings.Contains(uitest.Said(page), strings.TrimPrefix(cell.Text, "With "))
+	isNoStatus := cell.Text == "Left" || cell.Text == "Own home"
+	hasName := isNoStatus || cell.Tag == "" && strings.Contains(uitest.Said(page), strings.TrimPrefix(cell.Text, "With "))
 	return slices.ContainsFunc(uitest.All[*xwidget.Tag](page), func(tag *xwidget.Tag) bool {
 		status := parts.QuietCell(xwidget.TagCell(tag.Tone, tag.Text))
 		return status == cell || hasName && (status.Tag == "") == (cell.Warning == "")

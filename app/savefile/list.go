@@ -2,6 +2,7 @@ package savefile
 
 import (
 	"io"
+	"slices"
 	"strings"
 	"time"
 
@@ -35,6 +36,26 @@ type List struct {
 	Landings []Landing // of those arrivals who have yet to land
 	Partial  bool      // a filter or selection may leave out some landings
 	Starters []Starter // of those arrivals whose records are open
+
+	// These follow the other columns in a spreadsheet. A PDF has no room for them.
+	Extra        Columns
+	PrivateExtra Columns // replaces Extra if the user asks for it
+}
+
+// Columns is more cells for each row of a list.
+type Columns struct {
+	Headings []string
+	Rows     [][]report.Cell
+}
+
+// With returns the list with some more columns.
+func (l List) With(more Columns) List {
+	l.Headings = slices.Concat(l.Headings, more.Headings)
+	l.Rows = slices.Clone(l.Rows)
+	for i, cells := range more.Rows {
+		l.Rows[i] = slices.Concat(l.Rows[i], cells)
+	}
+	return l
 }
 
 // TextCells returns a cell for each text. A spreadsheet never reads one as a formula or number.

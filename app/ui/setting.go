@@ -14,6 +14,8 @@ const (
 	SettingDiscover     = "share.discover" // "off": no mDNS browsing or advertising
 	SettingApart        = "share.apart"    // "yes": no networking at all, as in a demo
 
+	SettingOwnColumns = "arrivals.columns" // the headings that are shown, as JSON; empty is the first few
+
 	SettingCohort = "cohort.choice" // limits and pins of a proposal that is not sent
 	SettingPhone  = "lead.phone"    // the number that this lead gives to guests
 
@@ -25,5 +27,6 @@ func SettingKeys() []string {
 	return []string{
 		SettingTheme, SettingContrast, SettingTextSize, SettingPhone, SettingCohort, SettingBookingsView, SettingFindMap,
 		SettingNightsBy, SettingFolder, SettingListen, SettingPort, SettingDiscover, SettingApart, SettingConcernMark,
+		SettingOwnColumns,
 	}
 }

@@ -4,12 +4,10 @@ import "settle.example/settle/marketplace/core"
 
 // Providers is who a list may name beside a guest. It is zero for a reader who may not be told.
 type Providers struct {
-	MayName bool // also anyone named in the guest's record, and the note there
+	MayName bool // also where they stay, anyone named in the guest's record, and the note and own columns there
 
-	Host, Driver, Buddy core.ID    // zero unless a member has agreed
-	Nights              core.Range // with that host
-	MovedIn             bool
-	ArrangedPickup      bool // outside Settle
+	Driver, Buddy  core.ID // zero unless a member has agreed
+	ArrangedPickup bool    // outside Settle
 }
 
 // providers names nobody to someone who has ever hosted the guest, so that their list does not change when the guest
@@ -25,16 +23,6 @@ func (p *planner) providers() (all Providers) {
 			all.Driver = h.Volunteer
 		case p.told.Buddy:
 			all.Buddy = h.Volunteer
-		}
-	}
-	bed := p.presentBed()
-	if bed == nil || bed.Host.IsZero() {
-		return all
-	}
-	all.Host, all.Nights, all.MovedIn = bed.Host, bed.Nights(), bed.State == core.StateArrived
-	for _, next := range p.beds {
-		if next.Host == bed.Host && next.State == core.StateConfirmed && next.Dates.From == all.Nights.To {
-			all.Nights.To = next.Dates.To
 		}
 	}
 	return all

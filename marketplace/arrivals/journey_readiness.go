@@ -59,7 +59,7 @@ func (j *Journey) Readiness(gaps []command.Gap, now core.Instant) Readiness {
 var (
 	providedAsked     = Provided{State: ProvisionAsked, Label: "Requested"}
 	providedNotNeeded = Provided{State: ProvisionNotNeeded, Label: "Not needed"}
-	providedElsewhere = Provided{State: ProvisionDone, Label: "Arranged", Note: "Outside Settle"}
+	providedArranged  = Provided{State: ProvisionDone, Label: "Arranged"}
 	providedOwnHome   = Provided{State: ProvisionNotNeeded, Label: "Not needed", Note: "Own home"}
 )
 
@@ -131,9 +131,22 @@ func (j *Journey) bedProvided(gaps []command.Gap) Provided {
 	case j.OwnHome:
 		return providedOwnHome
 	case j.told.OwnBed > 0, len(j.plan.imported) > 0:
-		return providedElsewhere
+		return j.BedElsewhere()
 	}
 	return providedNotNeeded
+}
+
+// BedElsewhere is the state of a guest whose beds are outside Settle, or came from a list.
+func (j *Journey) BedElsewhere() Provided {
+	switch stay := j.plan.PresentStay(); {
+	case stay.When == StayLeft:
+		return Provided{ProvisionDone, "Left", stay.Nights.To.Time().Format("On 2 Jan")}
+	case stay.OwnHome:
+		return providedOwnHome
+	case stay.When == "":
+		return providedArranged
+	}
+	return Provided{ProvisionDone, providedArranged.Label, j.StayEnds.Time().Format("Until 2 Jan")}
 }
 
 // withSafetyDates goes on asking for a room's dates after the landing. Until then, they are part of being ready to travel.
@@ -157,7 +170,7 @@ func (j *Journey) pickupProvided(gaps []command.Gap, now core.Instant) Provided 
 	case !j.told.Pickup.IsZero():
 		return Provided{ProvisionDone, "Accepted", ""}
 	case j.told.OwnWay:
-		return providedElsewhere
+		return providedArranged
 	case j.InUK:
 		return providedNotNeeded
 	case core.LandedBy(j.Lands) < now:

@@ -107,9 +107,17 @@ func (p OtherPlace) Price() string {
 		parts = append(parts, p.Night.String()+" a night")
 	}
 	if p.Payer != core.PayerUnset {
-		parts = append(parts, "paid by the "+PayerCodes[p.Payer])
+		parts = append(parts, p.PaidBy())
 	}
 	return strings.Join(parts, ", ")
+}
+
+// PaidBy says who pays, if that is known.
+func (p OtherPlace) PaidBy() string {
+	if p.Payer == core.PayerUnset {
+		return ""
+	}
+	return "paid by the " + PayerCodes[p.Payer]
 }
 
 // OtherStay is a guest's stay outside Settle.

@@ -7,6 +7,26 @@ import (
 	"settle.example/settle/marketplace/guests"
 )
 
+// OwnHeadings returns the headings of the own columns that the user can read, in the order in which they first appear.
+func (s *Store) OwnHeadings(ctx context.Context) ([]string, error) {
+	return get(ctx, s.ask, func(a *asking) ([]string, error) {
+		var w where
+		w.and("a.arrival IN (SELECT arrival FROM own_columns)")
+		a.onlyAt(ctx, &w, "")
+		found, err := collectColumn[int64](ctx, a, "SELECT a.arrival FROM arrival a"+w.String()+" ORDER BY a.arrival", w.args)
+		if err != nil {
+			return nil, err
+		}
+
+		cells, err := a.ownColumns(ctx, found)
+		rows := make([]guests.ArrivalRow, len(found))
+		for i, row := range found {
+			rows[i].Own = cells[row]
+		}
+		return guests.OwnHeadings(rows), err
+	})
+}
+
 // ownColumns returns the cells that the user can read, by the row of each arrival. It reads the entry table so that a mask
 // applies.
 func (a *asking) ownColumns(ctx context.Context, arrivals []int64) (map[int64]guests.OwnColumns, error) {

@@ -239,12 +239,16 @@ func titleOf(title, outcode string) string {
 
 // roomName returns what the user calls a room. Hosts need not be told their own name.
 func (a *asking) roomName(ctx context.Context, title, outcode string, host core.ID) (string, error) {
-	title = giveaway.ReadableTitle(titleOf(title, outcode), core.RoomFacts{Outcode: outcode})
+	title = readableTitle(title, outcode)
 	if host == a.me.Person {
 		return title, nil
 	}
 	name, err := a.person(ctx, host)
 	return rooms.RoomName(title, name), err
+}
+
+func readableTitle(title, outcode string) string {
+	return giveaway.ReadableTitle(titleOf(title, outcode), core.RoomFacts{Outcode: outcode})
 }
 
 // safetyFields are the sealed fields of a listing that say who vouches and when safety items were checked.

@@ -94,6 +94,8 @@ func (q *rosterQuery) group(ctx context.Context) (_ []*roster.Person, err error)
 		w = landingOn(roster.Soon(q.today))
 	case roster.Staying:
 		w = q.staying()
+	case roster.Chosen:
+		w = among(q.filter.InView)
 	case roster.NoBed:
 		w = among(q.bedlessBefore(roster.Soon(q.today).To))
 	}

@@ -18,13 +18,13 @@ const mostAssessed = 400
 // complete sorts the people, and reads the details of those whom the filter asks for.
 func (q *rosterQuery) complete(ctx context.Context, people []*roster.Person) error {
 	f := &q.filter
-	if f.Sort == roster.ByName || f.Sort == roster.ByStaffGroup {
-		if err := q.identify(ctx, people); err != nil {
+	if roster.IsByNeed(f.Sort) || len(people) <= mostAssessed {
+		if err := q.assess(ctx, people); err != nil {
 			return err
 		}
 	}
-	if roster.IsByNeed(f.Sort) || len(people) <= mostAssessed {
-		if err := q.assess(ctx, people); err != nil {
+	if roster.IsByDetails(f.Sort) {
+		if err := q.identify(ctx, people, f.Private && roster.IsByNeed(f.Sort)); err != nil {
 			return err
 		}
 	}
@@ -44,7 +44,7 @@ func (q *rosterQuery) complete(ctx context.Context, people []*roster.Person) err
 	}
 	err := q.assess(ctx, wanted)
 	if err == nil {
-		err = q.identify(ctx, wanted)
+		err = q.identify(ctx, wanted, f.Private)
 	}
 	for _, p := range wanted {
 		p.Complete = true
@@ -89,23 +89,24 @@ func (q *rosterQuery) assess(ctx context.Context, people []*roster.Person) error
 	for _, p := range people {
 		if found, ok := assessed[p.Arrival]; ok {
 			p.Lacks, p.Late, p.Act, p.Ready, p.PackSent = found.Lacks, found.Late, found.Act, found.Ready, found.PackSent
-			p.InUK, p.Providers = found.InUK, found.Providers
+			p.InUK, p.Providers, p.Stay = found.InUK, found.Providers, found.Stay
 		}
 	}
 	return src.err
 }
 
-// identify fills in people's names, flights and work.
-func (q *rosterQuery) identify(ctx context.Context, people []*roster.Person) error {
-	lasts := make([]int64, len(people))
-	err := q.each(ctx, `SELECT j.key, a.last_entry, a.org, a.site, a.staff_group, a.airport, a.nights, a.closed, t.value
+// identify fills in people's names, flights and work. With private, it adds [roster.Private] for those who have been assessed.
+func (q *rosterQuery) identify(ctx context.Context, people []*roster.Person, private bool) error {
+	rows, lasts := make([]int64, len(people)), make([]int64, len(people))
+	err := q.each(ctx, `SELECT j.key, a.arrival, a.last_entry, a.org, a.site, a.staff_group, a.airport, a.nights, a.closed, t.value
 		FROM json_each(?) j CROSS JOIN aggregate x ON x.subject = unhex(j.value) CROSS JOIN arrival a ON a.arrival = x.id
 		LEFT JOIN text t ON t.entry = a.alias_entry AND t.field = {field: alias}`, []any{list(roster.IDs(people))}, func(scan scanner) error {
 		var i int
-		var last int64
+		var row, last int64
 		var r guests.ArrivalRow
-		err := scan(&i, &last, &r.Org, &r.Site, &r.Group, &r.Airport, &r.Nights, &r.Closed, &r.Alias)
+		err := scan(&i, &row, &last, &r.Org, &r.Site, &r.Group, &r.Airport, &r.Nights, &r.Closed, &r.Alias)
 		p := people[i]
+		rows[i] = row
 		p.Org, p.Site, p.StaffGroup, p.Airport = r.Org, r.Site, r.Group, r.Airport
 		lasts[i], p.Nights, p.Closed, p.Name = last, r.Nights, r.Closed, r.Alias
 		return err
@@ -117,10 +118,17 @@ func (q *rosterQuery) identify(ctx context.Context, people []*roster.Person) err
 	if err != nil {
 		return err
 	}
-	names, err := q.providerNames(ctx, people)
-	if err != nil {
-		return err
+	var names map[core.ID]string
+	var own map[int64]guests.OwnColumns
+	if private {
+		if names, err = q.providerNames(ctx, people); err != nil {
+			return err
+		}
+		if own, err = q.ownColumns(ctx, rows); err != nil {
+			return err
+		}
 	}
+	var named []*roster.Person
 	for i, p := range people {
 		fields, err := q.orPassedOn(ctx, opened[i], p.Arrival, lasts[i])
 		if err != nil {
@@ -129,22 +137,25 @@ func (q *rosterQuery) identify(ctx context.Context, people []*roster.Person) err
 		facts := core.ArrivalFacts{Group: p.StaffGroup, At: p.Lands, Airport: p.Airport}
 		p.Name = cmp.Or(guests.NameIn(fields), p.Name, facts.Alias())
 		p.Flight, p.StaffGroup = fields[core.FieldFlight], facts.Unsealed(fields).Group
-		if q.filter.Private && p.Providers.MayName {
+		if private && p.Providers.MayName {
 			p.Private = roster.PrivateOf(p.Providers, names, guests.PersonalOf(fields))
+			p.Private.Own = own[rows[i]]
+			p.Private.Stay = roster.Stay{PresentStay: p.Stay, HostName: names[p.Stay.Host]}
+			named = append(named, p)
 		}
 	}
-	return nil
+	return q.priceStays(ctx, named)
 }
 
 // providerNames names everyone's hosts, drivers and buddies in one query.
 func (q *rosterQuery) providerNames(ctx context.Context, people []*roster.Person) (map[core.ID]string, error) {
 	merges, err := storeIndex{ctx, q.asking}.Merges()
-	if err != nil || !q.filter.Private {
+	if err != nil {
 		return nil, err
 	}
 	var members, kept []core.ID
 	for _, p := range people {
-		for _, id := range []core.ID{p.Providers.Host, p.Providers.Driver, p.Providers.Buddy} {
+		for _, id := range []core.ID{p.Stay.Host, p.Providers.Driver, p.Providers.Buddy} {
 			members, kept = append(members, id), append(kept, merges.Kept(id))
 		}
 	}

@@ -124,7 +124,8 @@ func (w *scheme) queries(t *testing.T) map[string][][]any {
 		"Overview":       {{today.OverviewFilter{}}},
 		"WaitingForHelp": {{waiting.Filter{}}},
 
-		"Roster":       {{roster.Filter{First: 9}}, {roster.Filter{Group: roster.Landing, Text: "LHR", First: 9}}},
+		"OutsideStays": {{roster.OutsideFilter{Nights: core.Range{From: w.today, To: w.today + 365}}}},
+		"Roster":       {{roster.Filter{First: 9, Private: true}}, {roster.Filter{Group: roster.Landing, Text: "LHR", First: 9}}},
 		"PackFacts":    {{w.arrival, "RA2"}},
 		"Pairings":     {{volunteers.PairingFilter{}}, {volunteers.PairingFilter{Offer: w.offer}}},
 		"PaymentBooks": {{"RA2"}},

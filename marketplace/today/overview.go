@@ -26,7 +26,8 @@ type Person struct {
 	Airport, Flight string
 	Ready           arrivals.Readiness
 	Providers       arrivals.Providers
-	PackSent        arrivals.TickStep // records that the pack has been sent with the plans as they are in this row
+	Stay            arrivals.PresentStay // see [arrivals.Journey.ListedStay]
+	PackSent        arrivals.TickStep    // records that the pack has been sent with the plans as they are in this row
 }
 
 // Overview returns the people in the reader's care with the state of their needs. The most pressing come first.
@@ -57,7 +58,7 @@ func Overview(src Source, rows *Rows, f OverviewFilter) []Person {
 			neededBy[j.Arrival] = max(lands, j.Today)
 		}
 		listed = append(listed, row)
-		people[j.Arrival] = Person{Ready: ready, Providers: j.Providers, PackSent: j.Tick(core.StepPack, core.StepDone, 0)}
+		people[j.Arrival] = Person{Ready: ready, Providers: j.Providers, Stay: j.ListedStay(), PackSent: j.Tick(core.StepPack, core.StepDone, 0)}
 	})
 	r.sortByUrgency(listed, neededBy)
 	all := make([]Person, 0, len(people))

@@ -25,6 +25,9 @@ func (s *screen) bed() *need {
 	if s.stay.stopped[d.Booking] && d.BedGap.Cause != command.CauseUnavailable {
 		n.status = unavailable
 	}
+	if d.Booking.IsZero() && n.isMet() && s.journey.Plan().PresentStay().When == arrivals.StayLeft {
+		n.status = s.journey.BedElsewhere()
+	}
 	for _, b := range d.Bookings {
 		if b.Booking == d.Booking || b.State.Open() {
 			s.addBooking(n, b)

@@ -42,7 +42,13 @@ func (s *screen) openTravelForm(do string) {
 		s.askPickup()
 	case "driver-phone":
 		s.askPickupPhone()
-	case "time", "workplace", "start", "taxi-phone", "email":
+	case "driver":
+		s.openDriver()
+	case "buddy":
+		s.openBuddy()
+	case "stay":
+		s.changePresentStay()
+	case "date", "time", "workplace", "start", "taxi-phone", "email":
 		s.editAt(do)
 	case core.ReasonArrivalCancelled.String():
 		s.closeArrival()

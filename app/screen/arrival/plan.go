@@ -139,7 +139,10 @@ func (s *screen) arranged(a core.Arrangement) fyne.CanvasObject {
 	d := &s.detail
 	words := xwidget.VBox(0, xwidget.NewText(xwidget.Body, d.ArrangedWords(a)))
 	remove := command.Way{Label: "Remove", Do: arrivals.Unarrange{Arrival: d.Arrival, Gap: a.Gap, Said: a.Said}}
-	var buttons []fyne.CanvasObject
+	if price := d.PlaceOf(a.Said).Price(); price != "" {
+		words.Add(xwidget.NewText(xwidget.Caption, price))
+	}
+	buttons := []fyne.CanvasObject{s.changeStayButton(a)}
 	if a.Gap == core.GapPickup && a.Days.From == d.At.Date() {
 		if who := s.whoMeets(); who != "" {
 			words.Add(xwidget.NewText(xwidget.Body, who))

@@ -38,6 +38,7 @@ func (s *screen) recordActions(d arrivals.ArrivalDetail) (all []*xwidget.Button)
 		if s.journey.Home.State < core.HomeFound || s.needsRoom() {
 			add("Has their own home", s.askOwnHome)
 		}
+		add(forms.AddOwnColumnLabel, s.addOwnColumn)
 		add("Save letter for an agent or bank", s.createLetter)
 		add("Merge with a duplicate record", s.chooseDuplicate)
 		add("Move to another trust", s.chooseTrust)
@@ -61,7 +62,7 @@ func (s *screen) erase() {
 		Note:  note,
 		Title: "Erase the personal details of " + name(d) + "?", Verb: "Erase their details",
 		Goes: []string{
-			"their name, contact details, flight, notes, reminders and reference, including in merged records",
+			"their name, contact details, flight, notes, reminders, reference and your own columns, including in merged records",
 			"their accommodation needs, languages, recruitment route, questionnaire answers, private steps and " +
 				"team contacts",
 			"their details and messages in any bookings or volunteer requests",

@@ -213,7 +213,7 @@ func (s *screen) show() {
 	s.targets = map[string]*xwidget.Button{}
 	s.header.SetActions(s.actions(d)...)
 	main := append([]fyne.CanvasObject{s.remarks(), s.otherTasks()}, append(s.summary(), s.stayQuestions(), s.steps())...)
-	aside := []fyne.CanvasObject{xwidget.Static(s.contact()), xwidget.Static(s.team()), s.folded()}
+	aside := []fyne.CanvasObject{xwidget.Static(s.contact()), xwidget.Static(s.team()), s.ownColumns(), s.folded()}
 	banners := slices.Concat(s.stoppedBeds(d), standing.WarningBanners(s.desk, s.stay.warnings, d.Arrival),
 		s.wishesToMove(d), s.reportedEmails(), s.moveBanners(d), s.closedBanner(d), s.callBanners())
 	s.body.Objects = append(banners, parts.Page(main, aside))

@@ -12,9 +12,7 @@ import (
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/bookings"
-	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/payment"
 )
@@ -170,18 +168,6 @@ func (s *screen) leaves(l *lodging) parts.Fact {
 }
 
 func weekday(d core.Date) string { return d.Time().Format("Monday 2 January") }
-
-func (s *screen) outsideStay(l *lodging, tag fyne.CanvasObject) []fyne.CanvasObject {
-	title := "Staying in a bed arranged outside Settle"
-	if l.nights.From > core.DateOf(s.desk.Now()) {
-		title = "Next stay is outside Settle, from " + weekday(l.nights.From)
-	}
-	remove := command.Way{Do: arrivals.Unarrange{Arrival: s.detail.Arrival, Gap: core.GapBed, Said: l.outside.Said}}
-	return []fyne.CanvasObject{
-		parts.Head(title, "", xwidget.NewButton(xwidget.Quiet, "Remove", s.follow(remove))),
-		parts.Sentences(parts.Fact{Label: "Address", Value: cmp.Or(s.detail.PlaceOf(l.outside.Said).Address, "Not recorded"), Extra: tag}, s.leaves(l)),
-	}
-}
 
 // otherBeds lists the open bookings and outside beds that have no card.
 func (s *screen) otherBeds() (rows []fyne.CanvasObject) {

@@ -13,66 +13,70 @@ import (
 	"settle.example/settle/marketplace/core"
 )
 
-// needs are the grid's columns, with the noun for a count of what is still to do. A narrow grid hides a column rather
-// than cut its statuses.
+// needs have a column in a saved list, and a noun for a count of what is still to do.
 var needs = []struct {
-	want             arrivals.Want
-	title, noun      string
-	width, hideBelow float32
+	want        arrivals.Want
+	title, noun string
 }{
-	{arrivals.WantBed, "Bed", "bed", 140, 0},
-	{arrivals.WantPickup, "Pickup", "pickup", 110, 560},
-	{arrivals.WantBuddy, "Buddy", "buddy", 104, 780},
-	{arrivals.WantPastoral, "Pastoral", "pastoral contact", 76, 900},
-	{arrivals.WantPack, "Pack", "pack", 96, 690},
+	{arrivals.WantBed, "Bed", "bed"},
+	{arrivals.WantPickup, "Pickup", "pickup"},
+	{arrivals.WantBuddy, "Buddy", "buddy"},
+	{arrivals.WantPastoral, "Pastoral", "pastoral contact"},
+	{arrivals.WantPack, "Pack", "pack"},
 }
 
-func (s *screen) columns() []xwidget.Column[*roster.Person] {
-	all := []xwidget.Column[*roster.Person]{
-		{Title: "Name", Flex: 1, Sort: roster.ByName, Cell: s.whoCell},
-		{Title: "Arrival", Width: 98, Sort: roster.ByLanding, Cell: s.landingCell},
-	}
-	for _, n := range needs {
-		all = append(all, xwidget.Column[*roster.Person]{
-			Title: n.title, Width: n.width, HideBelow: n.hideBelow, Sort: string(n.want),
-			Cell: func(p *roster.Person) xwidget.Cell { return s.needCell(p, n.want) },
-		})
-	}
-	return append(all, xwidget.Column[*roster.Person]{Title: "Notes", Flex: 1, HideBelow: 1000, Cell: s.briefNotesCell})
+type gridColumn = xwidget.Column[*roster.Person]
+
+// column is one of the sheet's, with what selecting a cell in it does.
+type column struct {
+	gridColumn
+	open func(*roster.Person)
 }
 
-// needCell leaves out how a settled pickup was arranged, which would be on most rows.
+// columns puts the lead's own before those that she looks at least, because a laptop has no room for them all.
+func (s *screen) columns() []column {
+	all := []column{
+		{gridColumn{Title: "Name", Width: 138, Flex: 1, Sort: roster.ByName, Cell: s.whoCell}, s.openPage},
+		{gridColumn{Title: "Arrival", Width: 96, Sort: roster.ByLanding, Cell: s.landingCell}, s.opensForm("date")},
+		{gridColumn{Title: "Tonight", Width: 136, Flex: 1, Sort: roster.ByTonight, Cell: s.tonightCell}, s.opensStay("change")},
+		{gridColumn{Title: "Until", Width: 50, Sort: roster.ByUntil, Cell: s.untilCell}, s.opensStay("change")},
+		{gridColumn{Title: "Rent", Width: 60, Sort: roster.ByRent, Cell: rentCell}, s.opensStay("rent")},
+		s.needColumn("Pickup", 108, arrivals.WantPickup, s.opensForm("driver")),
+		s.needColumn("Buddy", 92, arrivals.WantBuddy, s.opensForm("buddy")),
+	}
+	for _, heading := range s.own.shown {
+		all = append(all, s.ownColumn(heading))
+	}
+	return append(all,
+		s.needColumn("Pack", 92, arrivals.WantPack, s.openPack),
+		column{gridColumn{Title: "Notes", Width: 112, Flex: 2, Cell: s.briefNotesCell}, s.openPage},
+		s.needColumn("Pastoral", 76, arrivals.WantPastoral, s.opensForm(core.TeamPastoral.String())))
+}
+
+func (s *screen) needColumn(title string, width float32, want arrivals.Want, open func(*roster.Person)) column {
+	cell := func(p *roster.Person) xwidget.Cell { return s.needCell(p, want) }
+	return column{gridColumn{Title: title, Width: width, Sort: string(want), Cell: cell}, open}
+}
+
+// needCell gives a name in place of a status. Anything to check goes under it.
 func (s *screen) needCell(p *roster.Person, want arrivals.Want) xwidget.Cell {
-	need := p.Ready[want]
-	if want == arrivals.WantPickup && need.State == arrivals.ProvisionDone {
-		need.Note = ""
-	}
-	need = s.travel.corrected(p, want, need)
+	need := s.travel.corrected(p, want, p.Ready[want])
 	name := p.Private.Names[want]
 	if want == arrivals.WantBuddy && name != "" && p.Providers.Buddy.IsZero() { // a lead has only written her down
 		need = arrivals.Provided{State: arrivals.ProvisionToCheck, Label: "Named"}
 	}
-	if name != "" && need.State != arrivals.ProvisionMissing {
-		return namedCell(name, want, need, p.Providers)
+	if name == "" || need.State == arrivals.ProvisionMissing {
+		return statusCell(want, need)
 	}
-	return statusCell(want, need)
+	return xwidget.Cell{Text: name, Warning: warningOf(need)}
 }
 
-// namedCell gives a name in place of a status. Anything to check goes under it.
-func namedCell(name string, want arrivals.Want, need arrivals.Provided, who arrivals.Providers) xwidget.Cell {
-	cell := xwidget.Cell{Text: name}
-	if want == arrivals.WantBed {
-		cell.Text = "With " + name
+// warningOf is empty for a need that is settled.
+func warningOf(need arrivals.Provided) string {
+	if need.State < arrivals.ProvisionDone || need.Label == arrivals.DidTheyArrive {
+		return cmp.Or(need.Note, need.Label)
 	}
-	switch leaves := who.Nights.To.Time().Format("2 Jan"); {
-	case need.State < arrivals.ProvisionDone, need.Label == arrivals.DidTheyArrive:
-		cell.Warning = cmp.Or(need.Note, need.Label)
-	case want == arrivals.WantBed && who.MovedIn:
-		cell.Secondary = "Until " + leaves
-	case want == arrivals.WantBed:
-		cell.Secondary = who.Nights.From.Time().Format("2 Jan") + " to " + leaves
-	}
-	return cell
+	return ""
 }
 
 func statusCell(want arrivals.Want, need arrivals.Provided) xwidget.Cell {

@@ -24,7 +24,17 @@ import (
 	"settle.example/settle/marketplace/volunteers"
 )
 
-const bedColumn, packColumn = 2, 6
+// The columns of a sheet without any of the lead's own. Those start at packColumn.
+const (
+	landingColumn = iota + 1
+	bedColumn
+	untilColumn
+	rentColumn
+	pickupColumn
+	buddyColumn
+	packColumn
+	notesColumn
+)
 
 // welcomed is Maria, who landed yesterday and has moved in with Pat. Gary met her, and Liza is her buddy.
 type welcomed struct {
@@ -55,14 +65,16 @@ func (w *welcomed) open(on *storetest.Computer) *uitest.Desk {
 	return desk
 }
 
-var privateWords = []string{"Pat", "Gary", "Liza", "Visa awaited"}
+var privateWords = []string{"Pat", "Gary", "Liza", "Visa awaited", "Juniper"}
 
 func TestArrivalsNamesTheHostDriverAndBuddy(t *testing.T) {
 	w := newWelcomed(t)
 	cells := grid(w.open(w.Founder)).Cells(0)
-	expect.Equal(t, cells[bedColumn:bedColumn+3], []xwidget.Cell{{Text: "With Pat Lane", Secondary: "Until 3 Feb"}, {Text: "Gary Webb"}, {Text: "Liza Cruz"}})
+	expect.Equal(t, cells[bedColumn:packColumn], []xwidget.Cell{
+		{Text: "With Pat Lane"}, {Text: "3 Feb"}, {Text: "£110", Secondary: "a week"}, {Text: "Gary Webb"}, {Text: "Liza Cruz"},
+	})
 	expect.Equal(t, cells[packColumn], xwidget.Cell{Text: "None sent"})
-	expect.Equal(t, cells[packColumn+1].Secondary, "Visa awaited", "under the warnings")
+	expect.Equal(t, cells[notesColumn].Secondary, "Visa awaited", "under the warnings")
 }
 
 func TestADriverFromOutsideSettleIsNamed(t *testing.T) {
@@ -70,7 +82,7 @@ func TestADriverFromOutsideSettleIsNamed(t *testing.T) {
 	guest := w.Guest("Maria", 9)
 	w.Do(w.Founder, arrivals.Arrange{Arrival: guest, Gap: core.GapPickup})
 	w.Do(w.Founder, arrivals.EditPersonal{Arrival: guest, Edit: func(p *core.Personal) { p.MetBy = "Jo Marsh" }})
-	expect.Equal(t, grid(w.open(w.Founder)).Cells(0)[bedColumn+1].Text, "Jo Marsh")
+	expect.Equal(t, grid(w.open(w.Founder)).Cells(0)[pickupColumn].Text, "Jo Marsh")
 }
 
 func TestARoomWithoutSafetyDatesNeedsCheckingBeforeAndAfterTheLanding(t *testing.T) {
@@ -83,7 +95,7 @@ func TestARoomWithoutSafetyDatesNeedsCheckingBeforeAndAfterTheLanding(t *testing
 	w.Do(w.Founder, notices[len(notices)-1].Told(core.InstantOf(w.Now)))
 	for range 2 {
 		cell := grid(w.open(w.Founder)).Cells(0)[bedColumn]
-		expect.Equal(t, cell.Text, "With Pat Lane")
+		expect.Contains(t, cell.Text+cell.Secondary, "Pat Lane")
 		expect.Equal(t, cell.Warning, "Safety dates", w.Now)
 		w.Now = w.Now.AddDate(0, 0, 1).Add(12 * time.Hour)
 	}
@@ -94,8 +106,13 @@ func TestNamesAreOnlyForThoseWhoMayKnowThem(t *testing.T) {
 	sees := func(on *storetest.Computer) bool {
 		list, err := on.Roster(t.Context(), roster.Filter{First: 10, Private: true})
 		expect.NoError(t, err)
-		return len(list.People) > 0 && list.People[0].Private.Names != nil
+		if len(list.People) == 0 {
+			return false
+		}
+		p := list.People[0]
+		return p.Private.Names != nil || p.Private.Stay != roster.Stay{} || p.Stay != arrivals.PresentStay{} || p.Private.Own != nil
 	}
+	setCell(w.Scheme, w.maria, "Ward", "Juniper")
 	org := w.Founder.Org
 	colleague := w.Join("Lea Second", org, core.RoleLead)
 	expect.Equal(t, sees(colleague), true, "a lead at her trust")
@@ -117,11 +134,13 @@ func TestNamesAreOnlyForThoseWhoMayKnowThem(t *testing.T) {
 func TestSavedListsAndWardSheetsHaveNoNamesOrNotes(t *testing.T) {
 	w := newWelcomed(t)
 	w.Do(w.Founder, arrivals.NameTeam{Arrival: w.maria, Role: core.TeamManager, Name: "Cleo Marsh"})
+	setCell(w.Scheme, w.maria, "Ward", "Juniper")
 	list := fmt.Sprint(savedRows(t, w.open(w.Founder)))
 
 	desk := w.open(w.Founder)
 	desk.Pick = filepath.Join(t.TempDir(), "starters")
 	uitest.Press(t, desk, "Save this list")
+	uitest.All[*xwidget.CheckBox](desk.Dialogs[0].Content)[0].Checked = true // which is only for a spreadsheet
 	links := uitest.All[*xwidget.Link](desk.Dialogs[0].Content)
 	links[len(links)-1].OnTapped()
 	files, err := filepath.Glob(filepath.Join(desk.Pick, "*.pdf"))
@@ -135,10 +154,11 @@ func TestSavedListsAndWardSheetsHaveNoNamesOrNotes(t *testing.T) {
 			expect.Lacks(t, file, words)
 		}
 	}
+	expect.Lacks(t, expect.PDFPages(t, string(pdf))[0], "£")
 }
 
 func TestABuddyWhoIsOnlyWrittenDownIsNamedButNotConfirmed(t *testing.T) {
 	w := &welcomed{Scheme: smallscheme.New(t)}
 	w.Do(w.Founder, arrivals.EditPersonal{Arrival: w.Guest("Maria", 9), Edit: func(p *core.Personal) { p.Buddy = "Liza Cruz" }})
-	expect.Equal(t, grid(w.open(w.Founder)).Cells(0)[bedColumn+2], xwidget.Cell{Text: "Liza Cruz", Warning: "Named"})
+	expect.Equal(t, grid(w.open(w.Founder)).Cells(0)[buddyColumn], xwidget.Cell{Text: "Liza Cruz", Warning: "Named"})
 }

@@ -1,2 +1,2 @@
-// Package arrivallist is the Arrivals page: a grid of who comes when, and what they still need.
+// Package arrivallist is the Arrivals page: a sheet of who comes when, where they stay and what they still need.
 package arrivallist

@@ -42,7 +42,7 @@ func withFewLacks(t *testing.T) *smallscheme.Scheme {
 }
 
 func TestCommonNotesOnlyShowWhereTheyAreTheReason(t *testing.T) {
-	const notesColumn, savedNotesColumn = 7, 10
+	const savedNotesColumn = 10
 	s := withFewLacks(t)
 	for days, first := range map[string]string{
 		"":    "No contact for 12 days",
@@ -58,7 +58,7 @@ func TestCommonNotesOnlyShowWhereTheyAreTheReason(t *testing.T) {
 }
 
 func TestARowDoesNotSayWhatMostRowsWould(t *testing.T) {
-	const landingColumn, pickupColumn, savedPickupColumn = 1, 3, 6
+	const savedPickupColumn = 6
 	w := newWorld(t)
 	w.Do(w.office, arrivals.Arrange{Arrival: w.add(w.office, "Ada", 1), Gap: core.GapPickup})
 	w.Now = w.Now.AddDate(0, 0, 3)
@@ -67,5 +67,5 @@ func TestARowDoesNotSayWhatMostRowsWould(t *testing.T) {
 	expect.Equal(t, cells[landingColumn].Secondary, "")
 	expect.Equal(t, [2]string{cells[pickupColumn].Text, cells[pickupColumn].Secondary}, [2]string{"Arranged", ""})
 	rows := savedRows(t, desk)
-	expect.Equal(t, rows[len(rows)-1][savedPickupColumn], "Arranged · Outside Settle")
+	expect.Equal(t, rows[len(rows)-1][savedPickupColumn], "Arranged")
 }

@@ -124,7 +124,7 @@ func TestEveryRouteSaysWhoItListsAndSavesItsReleasedColumns(t *testing.T) {
 		}
 		rows := savedRows(t, desk)
 		expect.Contains(t, rows[1][0], want.label)
-		expect.Equal(t, rows[len(rows)-1-grid(desk).Len()], want.columns, choices)
+		expect.Equal(t, rows[len(rows)-1-grid(desk).Len()], slices.Concat(want.columns, []string{"Tonight", "Until", "Rent", "Rent is for"}), choices)
 	}
 }
 

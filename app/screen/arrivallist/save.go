@@ -38,7 +38,8 @@ func (s *screen) captureTicked() (int, forms.ListReader) {
 // capture reads everyone who is listed, or only some of them.
 func (s *screen) capture(only map[core.ID]bool) forms.ListReader {
 	saved, f := &screen{desk: s.desk, route: s.route}, s.filter()
-	f.First = math.MaxInt
+	f.First, f.Private = math.MaxInt, true
+	own := s.own.shown
 	headings, filters := dueHeadings, s.filterLabels()
 	if s.route.Get("show") == "all" || s.list.OtherDates {
 		headings = everyoneHeadings
@@ -50,6 +51,8 @@ func (s *screen) capture(only map[core.ID]bool) forms.ListReader {
 	hasAllDates := slices.Contains([]string{expectedAndStaying, everyone, everyoneExpected}, periodOf(s.route))
 	return func(ctx context.Context) (_ savefile.List, err error) {
 		list := savefile.List{Filters: filters, Headings: headings, Partial: isNarrowed || !hasAllDates}
+		list.Extra.Headings = stayHeadings
+		list.PrivateExtra.Headings = slices.Concat(stayHeadings, own)
 		if saved.list, err = s.data.Roster(ctx, f); err != nil {
 			return list, err
 		}
@@ -64,6 +67,8 @@ func (s *screen) capture(only map[core.ID]bool) forms.ListReader {
 				row[i] = cells[heading]
 			}
 			list.Rows = append(list.Rows, row)
+			list.Extra.Rows = append(list.Extra.Rows, stayCells(p, roster.Stay.KindOfPlace))
+			list.PrivateExtra.Rows = append(list.PrivateExtra.Rows, append(stayCells(p, roster.Stay.Name), ownCells(p, own)...))
 			list.Landings = s.appendLanding(list.Landings, p)
 			if !p.Closed {
 				list.Starters = append(list.Starters, savefile.Starter{
@@ -110,7 +115,9 @@ func (s *screen) savedCells(p *roster.Person, starter arrivals.Starter) map[stri
 	for _, n := range needs {
 		cells[n.title] = report.Text(forms.CellWords(statusCell(n.want, s.travel.corrected(p, n.want, p.Ready[n.want]))))
 	}
-	cells["Notes"] = report.Text(forms.CellWords(s.notesCell(p, p.Lacks, s.travel.known[p.Arrival].Note)))
+	withoutNotes := *p
+	withoutNotes.Private = roster.Private{}
+	cells["Notes"] = report.Text(forms.CellWords(s.notesCell(&withoutNotes, p.Lacks, s.travel.known[p.Arrival].Note)))
 	return cells
 }
 

@@ -27,6 +27,7 @@ type Data interface {
 	travel.Source
 	ArrivalLeads(ctx context.Context, org string) (map[core.ID]string, error)
 	Starters(ctx context.Context, arrivals []core.ID) (map[core.ID]arrivals.Starter, error)
+	OwnHeadings(ctx context.Context) ([]string, error)
 	CallsToMake(ctx context.Context) (int, error)
 }
 
@@ -74,7 +75,9 @@ type screen struct {
 	more          *xwidget.Button // to the matches outside the period
 	bar           selectionBar
 	next          followUps
+	own           ownColumns
 	grid          *xwidget.Grid
+	sheet         *fyne.Container // holds the grid, which is made again for other columns
 	card          fyne.CanvasObject
 	body          *fyne.Container
 	root          fyne.CanvasObject
@@ -92,21 +95,19 @@ func (s *screen) Content() fyne.CanvasObject {
 	s.header = xwidget.NewPageHeader("Arrivals", "")
 	s.more = xwidget.NewButton(xwidget.Quiet, "", func() { s.desk.Go(withPeriod(s.route, everyone).SetFlag("search", true)) })
 	s.otherDates = xwidget.Stack(xwidget.Bar(xwidget.NewText(xwidget.Strong, "Results for all arrival dates")))
-	s.grid = xwidget.NewTwoLineGrid(s.columns(), s)
-	s.grid.OnActivated = func(row int) { s.desk.Go(ui.ToID(ui.PageArrival, s.shown[row].Arrival)) }
-	s.grid.OnSort = func(key string, down bool) { s.narrow(s.route.Set("sort", key).SetFlag("down", down)) }
+	s.grid = s.newGrid()
+	s.sheet = xwidget.Stack(s.grid)
 	var tabs fyne.CanvasObject
 	var filters []fyne.CanvasObject
 	var edges xwidget.Edges
 	if s.leads() {
 		s.header.SetActions(s.actions()...)
 		s.buildFollowUps()
-		tabs = xwidget.Row(0, xwidget.Grow(standing.ArrivalTabs(s.desk, "gaps")), s.next.calls, s.next.confirm)
+		tabs = xwidget.Row(0, xwidget.Grow(standing.ArrivalTabs(s.desk, "gaps")), s.next.calls, s.next.confirm, s.buildChooser())
 		filters = append(filters, s.filterBar())
-		s.grid.AddTicks(func(row int) bool { return s.ticked[s.shown[row].Arrival] }, s.tick)
 		edges.Top, edges.Bottom = xwidget.VBox(0, s.otherDates, s.buildBar()), xwidget.Row(0, s.more)
 	}
-	s.card = xwidget.NewPlainCard(xwidget.Inset(0, 0, 1, 0, xwidget.Frame(edges, s.grid))) // rows stop above its border
+	s.card = xwidget.NewPlainCard(xwidget.Inset(0, 0, 1, 0, xwidget.Frame(edges, s.sheet))) // rows stop above its border
 	s.body = xwidget.Stack(xwidget.NewCard(xwidget.NewText(xwidget.Muted, "Loading the arrivals…")))
 	s.root = xwidget.NewTablePage(s.header, tabs, s.body, filters...)
 	s.Reload(core.Change{})
@@ -116,6 +117,7 @@ func (s *screen) Content() fyne.CanvasObject {
 // Reload reads again. The selection stays.
 func (s *screen) Reload(core.Change) {
 	s.travel.expire()
+	s.loadHeadings()
 	s.load()
 	s.loadFollowUps()
 	s.lead.load(s.desk, s.data, &s.route, s.root)

@@ -262,7 +262,7 @@ func TestTheGridShowsWhoHasNoBed(t *testing.T) {
 	uitest.Shot(t, desk, "arrivals", arrivallist.Open(desk, c.Founder.Store, everyoneExpected))
 	for row, want := range []xwidget.Cell{
 		{Tag: "No bed", Tone: look.Danger},
-		{Text: "With Pat Lane", Secondary: "17 Jan to 14 Feb"}, // what is settled has no colour
+		{Text: "From 17 Jan", Secondary: "With Pat Lane"}, // what is settled has no colour
 		{Tag: "No bed", Tone: look.Danger},
 		{Tag: "Requested", Tone: look.Warning},
 	} {

@@ -47,7 +47,7 @@ func TestAnActionIsOnlyForThoseWhoNeedIt(t *testing.T) {
 	s := newTrio(t, 56)
 	s.Guest("Later", 57)
 	desk := s.open(byName.Set("days", "56"))
-	uitest.Wants(t, desk.Page(), "3 people listed. 1 needs a bed within 5 weeks, 1 later.", "14 Jan, 06:30", "LHR AI 131", "With Pat Lane")
+	uitest.Wants(t, desk.Page(), "3 people listed. 1 needs a bed within 5 weeks, 1 later.", "14 Jan, 06:30", "LHR AI 131", "From 14 Jan", "Pat Lane")
 	selectAll(desk)
 	uitest.Press(t, desk, "Find beds (2)")
 	expect.Equal(t, desk.Routes[0], ui.To(ui.PageCohort).WithPeople([]core.ID{s.jose, s.kofi}))

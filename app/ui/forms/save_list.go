@@ -21,6 +21,8 @@ const (
 	calendarLabel = "Save landings for your calendar"
 	wardsLabel    = "Save a sheet for each ward manager"
 	wardsHint     = "Each sheet only has their own starters’ names, jobs, first working days and leads."
+	privateLabel  = "Include the names of hosts and hotels, and your own columns"
+	privateHint   = "Only for your own use, because it says where people live. A PDF never has them."
 )
 
 // ListReader reads every row of a list. It runs in the background, so it must not use anything that the page changes.
@@ -62,6 +64,13 @@ func (a SaveList) ask(title string, usual listOutput) {
 	question, rows := a.whichRows()
 	content := xwidget.VBox(look.Space16, question, xwidget.NewText(xwidget.Body,
 		"The list includes personal details, so keep it private. Saving or copying it is recorded in the access log."))
+	private := xwidget.NewCheckBox(privateLabel, nil)
+	private.Hint = privateHint
+	if a.Kind == savefile.ArrivalList && usual != toPDF {
+		content.Add(private)
+		private.Disable() // as the links are
+		defer private.Enable()
+	}
 	var dismiss func()
 	if a.Kind == savefile.ArrivalList && usual == toExcel {
 		offer := func(label, hint string, save func(ListReader)) *xwidget.Link {
@@ -78,11 +87,22 @@ func (a SaveList) ask(title string, usual listOutput) {
 	}
 	verbs := []ui.Verb{
 		toPDF:       closingVerb("Save as PDF", func() { a.save("pdf", rows()) }),
-		toExcel:     closingVerb("Save for Excel", func() { a.save("xlsx", rows()) }),
-		toClipboard: closingVerb("Copy", func() { a.copy(rows()) }),
+		toExcel:     closingVerb("Save for Excel", func() { a.save("xlsx", withExtra(rows(), private.Checked)) }),
+		toClipboard: closingVerb("Copy", func() { a.copy(withExtra(rows(), private.Checked)) }),
 	}
 	verbs[usual].Kind = xwidget.Primary
 	dismiss = a.Desk.Dialog(title, content, slices.Insert(verbs, 0, ui.Verb{Text: "Cancel", Kind: xwidget.Secondary})...)
+}
+
+// withExtra reads a list with the columns that only a spreadsheet has room for.
+func withExtra(read ListReader, private bool) ListReader {
+	return func(ctx context.Context) (savefile.List, error) {
+		list, err := read(ctx)
+		if private {
+			return list.With(list.PrivateExtra), err
+		}
+		return list.With(list.Extra), err
+	}
 }
 
 func closingVerb(text string, do func()) ui.Verb {

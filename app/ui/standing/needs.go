@@ -12,7 +12,7 @@ import (
 )
 
 var (
-	arrangedOutside = arrivals.Provided{State: arrivals.ProvisionDone, Label: "Arranged", Note: "Outside Settle"}
+	arrangedOutside = arrivals.Provided{State: arrivals.ProvisionDone, Label: "Arranged"}
 	ownHome         = arrivals.Provided{State: arrivals.ProvisionNotNeeded, Label: "Not needed", Note: "Own home"}
 	closedArrival   = arrivals.Provided{State: arrivals.ProvisionNotNeeded, Label: "Closed"}
 )

@@ -29,6 +29,7 @@ const (
 	Arriving Group = "arriving" // those who land on the days of [Soon]
 	Staying  Group = "staying"  // each guest once, whether they share a booking or have 2
 	NoBed    Group = "nobed"    // see [BedNeeded], up to the end of [Soon]; the soonest first
+	Chosen   Group = "chosen"   // only those in Filter.InView
 )
 
 // Supported is the Filter.Org of the people whom the user supports. Anyone but a coordinator only gets those.
@@ -80,10 +81,12 @@ type Person struct {
 	Private          Private
 }
 
-// Private is only for the screen. A saved list may go to a manager, who may be a former host.
+// Private is for the lead herself. A saved list may go to a manager, who may be a former host.
 type Private struct {
-	Names map[arrivals.Want]string // of the host, driver and buddy; see [arrivals.Providers]
+	Names map[arrivals.Want]string // of the driver and buddy; see [arrivals.Providers]
 	Notes []string                 // in the person's record, such as an imported comment
+	Stay  Stay
+	Own   guests.OwnColumns
 }
 
 // PrivateOf takes names from the members, or else from the person's record.
@@ -93,7 +96,7 @@ func PrivateOf(who arrivals.Providers, members map[core.ID]string, record core.P
 		driver = cmp.Or(meeter, record.Taxi)
 	}
 	return Private{Notes: record.Notes(), Names: map[arrivals.Want]string{
-		arrivals.WantBed: members[who.Host], arrivals.WantPickup: driver, arrivals.WantBuddy: cmp.Or(members[who.Buddy], record.Buddy),
+		arrivals.WantPickup: driver, arrivals.WantBuddy: cmp.Or(members[who.Buddy], record.Buddy),
 	}}
 }
 

@@ -38,6 +38,7 @@ type Data interface {
 	Rooms(ctx context.Context, f rooms.RoomFilter) ([]rooms.RoomRow, error)
 	// Turns returns which person or computer each booking waits for.
 	Turns(ctx context.Context, bookings []core.ID) (map[core.ID]bookings.Turn, error)
+	OutsideStays(ctx context.Context, f roster.OutsideFilter) ([]roster.OutsideStay, error)
 	ClosedNights(ctx context.Context, rooms []core.ID, period core.Range) (map[core.ID][]core.Range, error)
 }
 

@@ -35,9 +35,11 @@ type stays struct {
 	people []*roster.Person // those without a bed who have a row
 	cut    bool             // there are more stays or rooms than were read
 	closed map[core.ID][]core.Range
+
+	outside []roster.OutsideStay
 }
 
-func (s stays) isEmpty() bool { return len(s.rows)+len(s.rooms)+len(s.people) == 0 }
+func (s stays) isEmpty() bool { return len(s.rows)+len(s.rooms)+len(s.people)+len(s.outside) == 0 }
 
 // bar returns a bar without words.
 func (s stays) bar(nights core.Range) xwidget.TimelineBar {
@@ -71,6 +73,7 @@ const (
 	keyBooking  = "booking"
 	keyRoom     = "room"
 	keyPerson   = "person"
+	keyGuest    = "guest"
 	keyOffer    = "offer"
 	keyEveryone = "everyone"
 	keyNobody   = "nobody"
@@ -88,6 +91,8 @@ func (t *timeline) open(key string) {
 		desk.Go(t.stay().On(ui.ToID(ui.PageRoom, id)))
 	case keyPerson, keyNobody:
 		t.choose(id)
+	case keyGuest:
+		desk.Go(ui.ToID(ui.PageArrival, id))
 	case keyOffer:
 		t.reloadDialog = bookcall.Open(desk, t.s.data, id, t.stay(), nil)
 	case keyEveryone:
@@ -109,6 +114,9 @@ func (t *timeline) period(c choices) core.Range {
 func (t *timeline) read(ctx context.Context, c choices, bedless []*roster.Person) (got stays, err error) {
 	got.period = t.period(c)
 	if got.people, err = t.readPeople(ctx, c, bedless); err != nil {
+		return got, err
+	}
+	if got.outside, err = t.readOutside(ctx, c, got.period); err != nil {
 		return got, err
 	}
 	f := c.filter(t.s.desk)
@@ -147,7 +155,7 @@ func (t *timeline) show(got stays) {
 func (t *timeline) draw() {
 	rows := slices.Grow(t.peopleRows(), len(t.rooms))
 	if t.offer == nil {
-		rows = t.appendRooms(rows)
+		rows = t.appendOutside(t.appendRooms(rows))
 	} else {
 		rows = t.appendOffer(rows)
 	}

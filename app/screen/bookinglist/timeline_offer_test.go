@@ -127,7 +127,10 @@ func TestNothingIsOfferedOnceThePersonHasABed(t *testing.T) {
 	p.press(6)
 	data.Do(data.Founder, arrivals.Arrange{Arrival: data.people["Ancy"], Gap: core.GapBed})
 	p.screen.(ui.Reloader).Reload(core.Change{})
-	uitest.Lacks(t, p.Page(), "Ancy", "Book for")
+	uitest.Lacks(t, p.Page(), "Book for")
+	for _, row := range p.chart.Rows() {
+		expect.Lacks(t, row.Title, "Ancy", "only a bar under the hotels has her name")
+	}
 	expect.Contains(t, p.chart.FocusTarget().(fyne.Accessible).AccessibilityLabel(), "En-suite")
 }
 

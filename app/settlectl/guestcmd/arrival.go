@@ -177,6 +177,11 @@ func showArrival(e *cli.Env, s *sqlite.Store, id core.ID) error {
 		out.Arranged = append(out.Arranged, d.ArrangedWords(a))
 	}
 	out.OtherStays = otherStaysOut(d.OtherStays)
+	stays, err := readStays(e, s, []guests.ArrivalRow{d.ArrivalRow})
+	if err != nil {
+		return err
+	}
+	out.Stay = stayOutOf(stays[d.Arrival])
 	for i := range d.Bookings {
 		out.Bookings = append(out.Bookings, cli.BookingOutOf(&d.Bookings[i]))
 	}
@@ -191,7 +196,7 @@ func showArrival(e *cli.Env, s *sqlite.Store, id core.ID) error {
 		cli.Pairs(p, "Arrival", d.Arrival.String(), "Name", d.Name, "Alias", d.Alias, "Organisation", ref.OrganisationName(d.Org),
 			"Waiting to move to", ref.OrganisationName(d.MovingTo), "Workplace", ref.SiteName(d.Site), "Staff group", ref.StaffGroupLabel(d.Group),
 			"Route", d.Route.Label(), comes, when, "Airport", d.Airport, "Flight", d.Flight, "Terminal", d.Terminal, "Nights needed", nightsNeeded(d.Nights),
-			"Needs", strings.Join(d.Needs.Labels(), ", "), "Bed", bedWords(&d.ArrivalRow), "Email", d.Email, "Phone", d.Phone, "Other needs", d.Note,
+			"Needs", strings.Join(d.Needs.Labels(), ", "), "Bed", bedWords(&d.ArrivalRow, stays[d.Arrival]), "Email", d.Email, "Phone", d.Phone, "Other needs", d.Note,
 			"Taxi", d.Personal.TaxiWords(), "Met by", d.Personal.MeeterWords(), "Wish about a volunteer", out.Wish, "Room for women", out.WomensRoom,
 			"Named buddy", strings.TrimSpace(out.Buddy+" "+out.BuddyPhone), "Named mentor", strings.TrimSpace(out.Mentor+" "+out.MentorPhone))
 		showOwnColumns(p, d.Own)

@@ -5,6 +5,8 @@ import (
 	"strings"
 
 	"settle.example/settle/app/settlectl/cli"
+	"settle.example/settle/marketplace/arrivals"
+	"settle.example/settle/marketplace/arrivals/roster"
 	"settle.example/settle/marketplace/arrivals/travel"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
@@ -29,7 +31,8 @@ type ArrivalsCmd struct {
 
 // arrivalOut is an arrival in a list.
 type arrivalOut struct {
-	Own map[string]string `json:"own,omitempty"` // by heading
+	Own  map[string]string `json:"own,omitempty"` // by heading
+	Stay *stayOut          `json:"stay,omitempty"`
 
 	Arrival  string     `json:"arrival"`
 	Name     string     `json:"name"`
@@ -92,12 +95,14 @@ func landing(at core.Instant) string {
 }
 
 // bedWords describes the state of an arrival's bed.
-func bedWords(r *guests.ArrivalRow) string {
+func bedWords(r *guests.ArrivalRow, stay roster.Stay) string {
 	switch {
 	case r.BedGap.Kind != 0 && r.BedState != core.StateRequested:
 		return r.BedGap.Words()
 	case r.OwnHome:
 		return "Not needed (own home)"
+	case r.Booking.IsZero() && stay.When == arrivals.StayLeft:
+		return "Left"
 	case r.Booking.IsZero() && r.BedArranged:
 		return "Arranged outside Settle"
 	case r.Booking.IsZero():
@@ -124,6 +129,10 @@ func (c *ArrivalsCmd) Run(e *cli.Env) error {
 		if err != nil {
 			return err
 		}
+		stays, err := readStays(e, s, rows)
+		if err != nil {
+			return err
+		}
 		sayWhichArrivals(e, me)
 		out, ready := make([]arrivalOut, len(rows)), make([]string, len(rows))
 		for i := range rows {
@@ -134,6 +143,7 @@ func (c *ArrivalsCmd) Run(e *cli.Env) error {
 				}
 			}
 			out[i] = arrivalRow(&rows[i])
+			out[i].Stay = stayOutOf(stays[rows[i].Arrival])
 			if out[i].Ready = isReady(check); check.IsReady() {
 				ready[i] = travel.Ready
 			} else if check.Applies {
@@ -143,7 +153,7 @@ func (c *ArrivalsCmd) Run(e *cli.Env) error {
 		var cells [][]string
 		for i := range rows {
 			r := &rows[i]
-			cells = append(cells, []string{cli.ShortID(r.Arrival), r.Name, r.Org, r.Group, core.LandingWords(r.At, "2 January 2006"), r.Airport, fmt.Sprint(r.Nights), bedWords(r), r.BedTitle, ready[i]})
+			cells = append(cells, []string{cli.ShortID(r.Arrival), r.Name, r.Org, r.Group, core.LandingWords(r.At, "2 January 2006"), r.Airport, fmt.Sprint(r.Nights), bedWords(r, stays[r.Arrival]), r.BedTitle, ready[i]})
 		}
 		if err := c.SaveArrivals(e, rows, cells); err != nil {
 			return err

@@ -95,6 +95,8 @@ func (q *rosterQuery) group(ctx context.Context) (_ []*roster.Person, err error)
 		q.stillToCome(&w)
 	case roster.Staying:
 		w = q.staying()
+	case roster.Chosen:
+		w = among(q.filter.InView)
 	case roster.NoBed:
 		w = among(q.bedlessBefore(roster.Soon(q.today).To))
 	}

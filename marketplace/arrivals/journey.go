@@ -105,6 +105,10 @@ type PlannedStep struct {
 	Chased  core.Date // the day from which reminders count; zero where there are none
 
 	Untracked bool // optional and not taken up for this person, so it is not counted and has no reminders
+
+	BeforeSettle bool // it was due before [Journey.Inherited], so no rate counts it
+	NotRecorded  bool // and it is open, but nobody has said that it is still to do, so it has no reminders
+	Confirmed    bool // or a lead has said that it was done then, on a day that is not known
 }
 
 // Answered reports whether the step is done or not needed.
@@ -124,9 +128,13 @@ func (s *PlannedStep) Note(today core.Date) string {
 	switch {
 	case s.Status == StatusNotNeeded:
 		note = "Not needed"
+	case s.Confirmed:
+		return "Done before Settle"
 	case s.Status == StatusDone:
 	case s.Untracked:
 		return "Optional"
+	case s.NotRecorded:
+		return "Not recorded (before Settle)"
 	case s.Changed != "":
 		return "Send an update: " + s.Changed
 	case s.Due.IsZero():
@@ -204,6 +212,9 @@ type Journey struct {
 	Help      []WantedHelp // as far as the reader can open their wishes, even if the journey has stopped
 	Colleague bool         // see [RecordColleague]
 
+	Inherited   core.Date // see [InheritedOn]
+	unconfirmed bool      // no lead has said what was done before then
+
 	Closed      bool      // their record is
 	Erased      bool      // their details are
 	Followed    bool      // their stay did not end before [JourneyInput.Upgraded]
@@ -253,13 +264,19 @@ func (j *Journey) CountsOn(id core.ID) bool {
 }
 
 // Progress is the steps of a phase, counted.
-type Progress struct{ All, Done, NotNeeded, Late int }
+type Progress struct {
+	All, Done, NotNeeded, Late int
+	NotRecorded                int // from before Settle; All leaves these out
+}
 
 // Progress counts the steps of a phase.
 func (j *Journey) Progress(phase core.Phase) (p Progress) {
 	for i := range j.Steps {
 		switch s := &j.Steps[i]; {
 		case s.Phase != phase || s.Untracked:
+			continue
+		case s.NotRecorded:
+			p.NotRecorded++
 			continue
 		case s.Status == StatusDone:
 			p.Done++

@@ -65,7 +65,8 @@ func (p *planner) mattersToday(s *JourneyStep) bool {
 		return true
 	}
 	due, _ := p.due(&PlannedStep{JourneyStep: *s}, 0)
-	return !due.IsZero() && due <= p.Today && p.isRecent(s.Key, due)
+	mayNeedConfirming := p.unconfirmed && slices.Contains(comesWithBed, s.Key) // see [Journey.AwaitsConfirmation]
+	return !due.IsZero() && due <= p.Today && (mayNeedConfirming || p.isRecent(s.Key, due))
 }
 
 // needsSealedFacts reports whether a step depends on the route, the needs or being a refugee. It must agree with applies.

@@ -196,6 +196,7 @@ func (j *Journey) Tick(key string, state core.StepState, on core.Date) TickStep 
 	c := TickStep{Arrival: j.Arrival, Step: key, State: state, On: on}
 	if s := j.Step(key); s != nil {
 		c.Private = s.Private
+		c.Again = state == core.StepOpen && (s.NotRecorded || s.Confirmed) // no tick yet says that it is still to do
 	}
 	if state == core.StepDone && !c.Private {
 		c.Told, c.Again = toldBy(j.told, key), key == core.StepPack && j.packEdited || key == firstCall && j.callsAgain

@@ -55,6 +55,8 @@ type JourneyInput struct {
 	// OnlyStarted also leaves out the steps that are counted but are nobody's task. See [Journey.HasStarted].
 	OnlyStarted bool
 
+	FirstDays FirstDays
+
 	Imported []core.Range  // finished stays from lists
 	Misfits  []command.Gap // see [bookings.MisfitOf] and [volunteers.MisfitOf]
 

@@ -50,6 +50,7 @@ func JourneyOf(in JourneyInput) (Journey, error) {
 	p.BedNeed = p.plan.need()
 	p.readDays()
 	p.readStage()
+	p.readInheritance()
 	if err := p.readBeds(); err != nil {
 		return Journey{}, err
 	}
@@ -456,7 +457,8 @@ func (p *planner) mustMoveOn() bool {
 	}
 	// An import or an upgrade must not revive old stays.
 	recent := p.StayEnds > max(p.Today-lookBack, p.log.Recorded)
-	return unhoused || p.Short && p.Begun || recent
+	isFollowedUp := p.Short && p.Begun && p.StayEnds >= p.Inherited
+	return unhoused || isFollowedUp || recent
 }
 
 func (p *planner) knownNotNeeded(key string) bool {

@@ -16,7 +16,11 @@ func (p *planner) schedule(s *PlannedStep) {
 		s.Waits = cmp.Or(anchorWaits[s.From], "due date depends on an earlier step")
 	}
 	s.Turn = p.turnFor(s)
-	if s.Answered() || s.Untracked || s.Due.IsZero() || p.isOver(s.Key) || s.Key == "buddy_named" && p.Answers.Buddy != core.WishYes {
+	p.markBeforeSettle(s)
+
+	isToDo := !s.Answered() && !s.Untracked && !s.NotRecorded
+	isUnwanted := s.Key == "buddy_named" && p.Answers.Buddy != core.WishYes
+	if !isToDo || isUnwanted || s.Due.IsZero() || p.isOver(s.Key) {
 		return
 	}
 	switch {

@@ -172,15 +172,24 @@ func withJourney(v command.View, j *arrivals.ImportedJourney, id core.ID, drafts
 			a.Closed = false
 		}
 	}
-	if a.Closed || a.Facts.ExpiredBy(v.System(), core.DateOf(v.Now())) {
+	if a.Closed {
 		return drafts, nil
 	}
-	commands, err := journeyCommands(v, j, &a)
-	if err != nil {
-		return nil, err
+
+	today := core.DateOf(v.Now())
+	var commands []command.Command
+	if j.BeforeSettle && isNew && a.Facts.At.Date() < today { // even if their details have expired, their nights count
+		commands = append(commands, arrivals.TickStep{Arrival: a.ID, Step: arrivals.StepFromTracker, State: core.StepDone})
 	}
-	if j.OwnHome && isNew {
-		commands = append(commands, arrivals.RecordOwnHome{Arrival: a.ID})
+	if !a.Facts.ExpiredBy(v.System(), today) {
+		details, err := journeyCommands(v, j, &a)
+		if err != nil {
+			return nil, err
+		}
+		commands = append(commands, details...)
+		if j.OwnHome && isNew {
+			commands = append(commands, arrivals.RecordOwnHome{Arrival: a.ID})
+		}
 	}
 	more, err := command.Batch{Commands: commands}.Decide(importedView{v, &a})
 	return append(drafts, more...), err

@@ -146,6 +146,8 @@ type changeRecords interface {
 	NewDefaults(since core.Instant) []*core.Entry
 	// FinishedStays returns those that began on or after a day and were asked for before a time, with when each was accepted.
 	FinishedStays(from core.Date, askedBefore core.Instant) map[core.ID]core.Instant
+	// Entered returns when a record was first saved.
+	Entered(record core.ID) core.Instant
 	// StatedRents returns the copies about stays that have not finished.
 	StatedRents() []*core.Entry
 	// UnsettledStays returns those whose nights or money may have changed since a time, and when. That includes the guests'

@@ -25,6 +25,10 @@ func (d *Desk) newPayers() map[core.ID]core.Instant {
 		if at <= max(accepted[stay.Booking], d.since) {
 			continue
 		}
+		wasOnlyNoted := accepted[stay.Booking].IsZero()
+		if wasOnlyNoted && at.Date() <= d.store.Entered(stay.Booking).Date() { // its host has heard of no other payer
+			continue
+		}
 		_, isDirect := direct[stay.Booking]
 		if isDirect || rent.WhoPays(stay.Booking).PaidAlreadyForHost() != "" {
 			changed[stay.Booking] = at

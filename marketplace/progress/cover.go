@@ -52,6 +52,8 @@ var (
 	notDue     = report.Text("Not due for anyone")
 	notTracked = report.Text("Not tracked")
 	notOffered = report.Text("–")
+
+	beforeSettle = report.Text("Not recorded")
 )
 
 // Cover compares the organisations that have arrivals or volunteers.
@@ -158,6 +160,8 @@ func (c *Cover) count(person *support.Person) {
 			share.received++
 		case step.Outcome == support.Missed:
 			share.due++
+		case step.Outcome == support.BeforeSettle:
+			share.inherited = true
 		default:
 			share.optional = true
 		}
@@ -248,6 +252,9 @@ func (c *Cover) Report() report.Report {
 	r.Sections = slices.Concat(c.supportSections(), c.HelpSections(), c.leaverSections())
 	if c.Warning != "" {
 		r.Sections[0].Paragraphs = append(r.Sections[0].Paragraphs, c.Warning)
+	}
+	if len(c.inherited()) > 0 { // their number would be a total
+		r.Sections[0].Paragraphs = append(r.Sections[0].Paragraphs, beforeSettleWords(report.Suppressed(), false))
 	}
 	r.Notes = []string{CoverNote, report.CompareNote}
 	return r

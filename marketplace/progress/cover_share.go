@@ -13,6 +13,7 @@ import (
 type Share struct {
 	due, received int
 	optional      bool // for somebody, who is not counted
+	inherited     bool // somebody was due it before Settle, and is not counted
 	unknown       bool // for somebody, so nobody is counted
 	exact         bool // for a reader who may see small numbers
 }
@@ -49,6 +50,8 @@ func (s Share) Cell() report.Cell {
 		return report.Text(report.NotKnown)
 	case s.due == 0 && s.optional:
 		return notTracked
+	case s.due == 0 && s.inherited:
+		return beforeSettle
 	case s.due == 0:
 		return notDue
 	case s.exact:

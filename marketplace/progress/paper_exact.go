@@ -88,7 +88,7 @@ func (p *Progress) MostlyHidden(ctx context.Context, wanted PaperPeriod) (bool, 
 			cells = append(cells, b.cover.Share(org, step.Key).Cell())
 		}
 	}
-	cells = slices.DeleteFunc(cells, func(c report.Cell) bool { return c == notDue || c == notTracked })
+	cells = slices.DeleteFunc(cells, func(c report.Cell) bool { return c == notDue || c == notTracked || c == beforeSettle })
 	all := len(cells)
 	shown := len(slices.DeleteFunc(cells, func(c report.Cell) bool { return c == report.Suppressed() }))
 	return 2*shown < all, nil

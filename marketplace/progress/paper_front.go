@@ -38,6 +38,9 @@ func (b *paper) frontPage(topics []topic, chart *report.Chart) []report.Section 
 	}
 	nights := strings.TrimSpace("Nights: " + b.nightsSentence() + " " + b.periods.now.caveat())
 	opening.Paragraphs = append(opening.Paragraphs, nights)
+	if words := b.beforeSettle(); words != "" {
+		opening.Paragraphs = append(opening.Paragraphs, "Before Settle: "+words)
+	}
 	if len(risks) == 0 && anyShown(topics) {
 		opening.Paragraphs = append(opening.Paragraphs, "Risks: "+noRisks)
 	}

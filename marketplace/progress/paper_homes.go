@@ -40,7 +40,9 @@ func (b *paper) readHomes(ctx context.Context) (err error) {
 
 // countCalls counts every guest who has landed, because a call that was marked as not needed was not made.
 func (b *paper) countCalls(in *period, people support.People) {
-	guests := people.Where(func(x *support.Person) bool { return x.Guest && x.Landed >= in.From })
+	guests := people.Where(func(x *support.Person) bool {
+		return x.Guest && x.Landed >= in.From && x.Outcome(catchup.First) != support.BeforeSettle
+	})
 	phoned := guests.With(catchup.First, support.Received)
 	in.lateCalls = len(phoned.Where(func(x *support.Person) bool { return x.PhonedLate }))
 	in.calls = Share{due: len(guests), received: len(phoned) - in.lateCalls, exact: b.exact}

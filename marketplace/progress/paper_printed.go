@@ -36,7 +36,7 @@ func (b *paper) results() report.Section {
 	if !b.periods.areEquallyLong() {
 		previous = period{}
 	}
-	caveats := now.caveat()
+	caveats := strings.TrimSpace(now.caveat() + " " + b.beforeSettle())
 	s := report.Section{Layout: report.Glance, Paragraphs: []string{caveats}}
 	if !isPositive(now.total.Nights) {
 		s.Paragraphs = []string{b.nightsSentence(), caveats}

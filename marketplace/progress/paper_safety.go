@@ -34,10 +34,10 @@ func (p *Progress) readSafety(ctx context.Context, c periods) (s guestSafety, er
 	default:
 		return guestSafety{}, nil
 	}
-	if s.now, err = safety.Read(ctx, p.src, safety.FiguresOf, safety.Period{Org: s.org, Days: c.now.Range}); err != nil {
+	if s.now, err = safety.Read(ctx, p.src, safety.FiguresOf, safety.Period{Org: s.org, Days: c.now.Range, FirstDays: p.FirstDays}); err != nil {
 		return s, err
 	}
-	s.previous, err = safety.Read(ctx, p.src, safety.FiguresOf, safety.Period{Org: s.org, Days: c.previous.Range})
+	s.previous, err = safety.Read(ctx, p.src, safety.FiguresOf, safety.Period{Org: s.org, Days: c.previous.Range, FirstDays: p.FirstDays})
 	if c.hidesAnswers {
 		s.now, s.previous = withoutAnswers(s.now), withoutAnswers(s.previous)
 	}

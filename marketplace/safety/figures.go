@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 )
@@ -12,6 +13,8 @@ import (
 type Period struct {
 	Org  string // empty is the whole system
 	Days core.Range
+
+	FirstDays arrivals.FirstDays
 }
 
 // Figures are exact counts of what the actor can read. Hide small numbers before they leave the computer.
@@ -28,6 +31,9 @@ type Figures struct {
 	Stayed, WithUnapproved int // guests, and those of them whose host was not approved on every night of their stay
 
 	HostsWithGuests, UnapprovedHosts int // the hosts of those guests, and those of them who lacked that approval for any stay
+
+	// Inherited has the guests with nights before Settle in the period. The figures for stays leave those nights out.
+	Inherited []core.ID
 }
 
 // FiguresOf counts approvals, incidents and guests' answers. Only a coordinator or a lead of the trust may ask.
@@ -121,25 +127,31 @@ func (c *counter) countAnswers() {
 
 // countStays adds the guests and hosts about whom nothing has been recorded.
 func (c *counter) countStays() {
-	lodgings, err := c.index.Lodgings(core.Range{From: c.period.Days.From, To: min(c.period.Days.To, c.today)})
+	nights := core.Range{From: c.period.Days.From, To: min(c.period.Days.To, c.today)}
+	lodgings, err := c.index.Lodgings(nights)
 	c.found(err)
 	unanswered, homes := map[core.ID]bool{}, map[core.ID]bool{}
 	withUnapproved := map[core.ID]bool{}  // has every guest
 	unapprovedHosts := map[core.ID]bool{} // has every host
 	for _, l := range lodgings {
-		if c.coversOrg(l.GuestOrg) {
-			unapproved := l.InHome && !c.wasApprovedThroughout(l.Host, l.Nights.From, min(l.Nights.To, c.today)-1)
-			withUnapproved[l.Guest] = withUnapproved[l.Guest] || unapproved
-			if l.InHome {
-				host := cmp.Or(c.merges().Kept(l.Host), l.UnclaimedHome)
-				unapprovedHosts[host] = unapprovedHosts[host] || unapproved
-			}
-		}
-		if _, known := c.unsafe[l.Guest]; !known && !l.Imported && c.coversOrg(l.GuestOrg) {
-			unanswered[l.Guest] = true
-		}
 		if !l.UnclaimedHome.IsZero() && c.coversOrg(l.HostOrg) {
 			homes[l.UnclaimedHome] = true
+		}
+		if !c.coversOrg(l.GuestOrg) {
+			continue
+		}
+		if l.Nights = c.sinceSettle(l); l.Nights.Clip(nights).Nights() <= 0 {
+			continue
+		}
+
+		unapproved := l.InHome && !c.wasApprovedThroughout(l.Host, l.Nights.From, min(l.Nights.To, c.today)-1)
+		withUnapproved[l.Guest] = withUnapproved[l.Guest] || unapproved
+		if l.InHome {
+			host := cmp.Or(c.merges().Kept(l.Host), l.UnclaimedHome)
+			unapprovedHosts[host] = unapprovedHosts[host] || unapproved
+		}
+		if _, known := c.unsafe[l.Guest]; !known && !l.Imported {
+			unanswered[l.Guest] = true
 		}
 	}
 	c.figures.Unanswered = len(unanswered)
@@ -152,6 +164,19 @@ func (c *counter) countStays() {
 		c.figures.HostsWithGuests++
 		addIf(&c.figures.UnapprovedHosts, unapproved)
 	}
+}
+
+// sinceSettle returns a stay without the nights before Settle, and notes a guest who had some in the period.
+func (c *counter) sinceSettle(l command.Lodging) core.Range {
+	guest, err := c.Arrival(l.Guest)
+	if !c.found(err) {
+		return l.Nights
+	}
+	inherited := arrivals.InheritedOn(guest, c.period.FirstDays)
+	if inherited > max(l.Nights.From, c.period.Days.From) && !slices.Contains(c.figures.Inherited, l.Guest) {
+		c.figures.Inherited = append(c.figures.Inherited, l.Guest)
+	}
+	return core.Range{From: max(l.Nights.From, inherited), To: l.Nights.To}
 }
 
 // wasApprovedThroughout looks at the first and last nights, and at each night between them on which a gap could begin.

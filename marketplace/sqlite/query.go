@@ -70,6 +70,7 @@ type asking struct {
 	cachedTracker   *computer.Tracker
 	receipts        map[core.DeviceID]computer.Receipt // see Holds
 	cachedCallsFrom *callDays
+	cachedFirstDays *arrivals.FirstDays
 
 	journeys   []command.Statement // see journeySets
 	templates  map[templateKey]arrivals.Template

@@ -57,6 +57,9 @@ func (a *asking) journey(ctx context.Context, id core.ID, unseal bool) (j arriva
 	if in.Upgraded, in.CallsWidened, err = a.callsFrom(ctx); err != nil {
 		return j, err
 	}
+	if in.FirstDays, err = a.firstDays(ctx); err != nil {
+		return j, err
+	}
 	if in.Misfits, err = a.misfitsOf(ctx, id); err != nil {
 		return j, err
 	}

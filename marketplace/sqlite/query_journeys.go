@@ -234,6 +234,9 @@ func (a *asking) journeyInput(ctx context.Context, p traveller) (in arrivals.Jou
 		in.Upgraded, in.CallsWidened, err = a.callsFrom(ctx)
 	}
 	if err == nil {
+		in.FirstDays, err = a.firstDays(ctx)
+	}
+	if err == nil {
 		in.Misfits, err = a.misfitsOf(ctx, p.id)
 	}
 	if err == nil {

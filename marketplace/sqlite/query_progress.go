@@ -11,6 +11,9 @@ import (
 func (s *Store) ProgressFacts(ctx context.Context) (f recorded.Facts, err error) {
 	err = s.ask(ctx, func(a *asking) error {
 		f.System = a.sys
+		if f.FirstDays, err = a.firstDays(ctx); err != nil {
+			return err
+		}
 		if f.Assessments, err = s.statements(ctx, a.querier, core.AssessmentGiven{}.Kind()); err != nil {
 			return err
 		}

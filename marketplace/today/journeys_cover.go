@@ -116,6 +116,7 @@ func (r *reader) unaskedStays(j *arrivals.Journey, call *arrivals.PlannedStep) (
 		wasThere := cmp.Or(b.ArrivedOn, b.Dates.From) <= day && day < cmp.Or(b.LeftOn, b.Dates.To) && (!b.ArrivedOn.IsZero() || !j.HasBedOutside())
 		switch {
 		case staysOn || b.Stopped: // a coordinator is already dealing with a stopped host
+		case hadLeft && b.LeftOn < j.Inherited: // they may have been asked before Settle
 		case hadLeft && (isMade || catchup.Of(j, catchup.First, r.me.Person).Stay.Booking != b.Booking), wasThere && couldNotAsk:
 			all = append(all, b)
 		}

@@ -376,6 +376,8 @@ var kinds = map[core.TaskKind]Kind{
 		"booking may be for another guest’s bed", "bookings may be for another guest’s bed"),
 	command.TaskRightToRent: kind(deadline, TopicBooking, "View booking",
 		"right to rent check is due", "right to rent checks are due"),
+	TaskBeforeSettle: kind(deadline, TopicArrival, "Confirm what was done",
+		"task is about guests who came before Settle", "tasks are about guests who came before Settle"),
 	command.TaskAwaitKeeper: kind(deadline, TopicBooking, "View booking",
 		"booking is waiting for another computer to connect", "bookings are waiting for another computer to connect"),
 	taskMatchWaits: kind(deadline, TopicHelp, "View details",

@@ -145,6 +145,9 @@ func (r *reader) findRightToRent(b booking) {
 	if !b.forHost || !b.NeedsCheck || !b.State.In(core.StateConfirmed, core.StateArrived) {
 		return
 	}
+	if r.inherited.checks[b.ID] { // it may have been made before Settle
+		return
+	}
 	// Until a departure is recorded, the guest may still live there. A booking that continues the stay has its own task.
 	if b.Dates.To <= r.today && r.staysOn(b) {
 		return

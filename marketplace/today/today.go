@@ -129,6 +129,8 @@ type Agenda struct {
 	Orgs    []string                    // the trusts whose guests the person is responsible for
 
 	AskedAgain map[core.ID]string // why a request for help replaces one that was agreed, by pairing
+
+	BeforeSettle []core.ID // the guests of [TaskBeforeSettle], by landing
 }
 
 // finders is every source of tasks.
@@ -151,12 +153,14 @@ var finders = []func(*reader){
 	(*reader).findOwnGuests, (*reader).findUncountedNights,
 	(*reader).findRoomNews, (*reader).findLostWork, (*reader).findStrayAnswers,
 	(*reader).findUndoneBookings, (*reader).findHeldUpBookings, (*reader).findDoubtfulBeds, (*reader).findLaterDepartures,
+	(*reader).findInheritedGuests,
 }
 
 // AgendaOf works out the tasks of the person whom src views.
 func AgendaOf(src Source, rows *Rows, q Query) Agenda {
 	r := newReader(src, rows)
 	r.every, r.brief, r.noScripts = q.Every, q.Brief, q.NoScripts
+	r.inherited = inheritanceOf(rows.Journeys)
 	r.tasks = make([]task, 0, len(rows.Gaps)+len(rows.Bookings)+2*len(rows.Journeys)) // growing a long list is slow
 	for _, find := range finders {
 		find(r)
@@ -170,6 +174,7 @@ func AgendaOf(src Source, rows *Rows, q Query) Agenda {
 	}
 	listed := r.sortTasks(q.Current && q.Quiet == "")
 	a := Agenda{Sites: r.sites, Counted: map[core.TaskKind][]core.ID{}, Orgs: r.affairs.Orgs, AskedAgain: r.askedAgain}
+	a.BeforeSettle = r.inherited.guests
 	for _, t := range listed {
 		if t.quiet == "" {
 			a.Separate += max(t.count, 1)
@@ -258,6 +263,7 @@ type reader struct {
 	news       *probable.News                // see stayNews
 	olderNews  bool                          // see Summary.OlderNews
 	askedAgain map[core.ID]string            // see Agenda.AskedAgain
+	inherited  inheritance
 }
 
 // newReader takes nil rows for wording a single task.

@@ -27,10 +27,13 @@ func (s *screen) strip() fyne.CanvasObject {
 		if p.NotNeeded > 0 {
 			step.Note += fmt.Sprintf(", %d not needed", p.NotNeeded)
 		}
+		step.Note += notRecordedWords(p.NotRecorded)
 		switch {
+		case p.All == 0 && p.NotRecorded > 0:
+			step.Note = "Not recorded"
 		case p.All == 0:
 			step.Note = "No steps"
-		case p.Done+p.NotNeeded == p.All:
+		case p.Done+p.NotNeeded == p.All+p.NotRecorded:
 			step.State = xwidget.StepDone
 		case p.Late > 0:
 			step.State, step.Note = xwidget.StepProblem, fmt.Sprintf("%s, %d late", step.Note, p.Late)
@@ -67,7 +70,7 @@ func (s *screen) steps() fyne.CanvasObject {
 		if hasRow(step.Key) || step.Key == "next_home" && homeIsATask || j.Stopped {
 			continue
 		}
-		open := step.Phase == phase && !step.Answered() && !step.Untracked
+		open := step.Phase == phase && !step.Answered() && !step.Untracked && !step.NotRecorded
 		if open && !step.Pressing() && (step.Due.IsZero() || step.Due >= j.Today) {
 			ahead++
 		}
@@ -83,13 +86,21 @@ func (s *screen) steps() fyne.CanvasObject {
 }
 
 func (s *screen) progress() string {
-	var done, needed int
+	var done, needed, unknown int
 	for _, phase := range arrivals.Phases {
 		p := s.journey.Progress(phase)
 		done += p.Done
 		needed += p.All - p.NotNeeded
+		unknown += p.NotRecorded
 	}
-	return fmt.Sprintf("%d of %d done", done, needed)
+	return fmt.Sprintf("%d of %d done", done, needed) + notRecordedWords(unknown)
+}
+
+func notRecordedWords(steps int) string {
+	if steps == 0 {
+		return ""
+	}
+	return fmt.Sprintf(", %d not recorded", steps)
 }
 
 func (s *screen) allSteps() fyne.CanvasObject {
@@ -126,7 +137,7 @@ func (s *screen) step(step arrivals.PlannedStep, target string) fyne.CanvasObjec
 	switch {
 	case step.Status == arrivals.StatusDone:
 		mark = xwidget.NewGlyph(look.IconCheck, look.Success.Figure(), 20)
-	case step.Answered():
+	case step.Answered(), step.NotRecorded:
 		mark = xwidget.NewGlyph(look.IconInfo, look.ColorSecondary, 20)
 	case step.Pressing():
 		note.Color, mark = look.Danger.Figure(), xwidget.NewGlyph(look.IconWarning, look.ColorError, 20)
@@ -154,7 +165,7 @@ func (s *screen) step(step arrivals.PlannedStep, target string) fyne.CanvasObjec
 // nextCheckIn returns the key of the first check-in that is still to do, once the person may have landed.
 func nextCheckIn(j *arrivals.Journey) string {
 	for _, step := range j.Steps {
-		if step.IsCheckIn() && !step.Answered() && !step.Untracked && j.Lands.Date() <= j.Today {
+		if step.IsCheckIn() && !step.Answered() && !step.Untracked && !step.NotRecorded && j.Lands.Date() <= j.Today {
 			return step.Key
 		}
 	}

@@ -144,6 +144,8 @@ func (s *screen) pack() *need {
 	switch {
 	case step == nil: // the trust does not use this step
 		n.status = notRecorded
+	case step.Confirmed:
+		n.say(xwidget.Body, "Sent before Settle")
 	case step.Status == arrivals.StatusDone:
 		n.say(xwidget.Body, joined(" by ", "Sent on "+s.day(step.On), step.ByName))
 	case !step.Answered() && step.Changed == "" && s.landed():

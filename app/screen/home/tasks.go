@@ -131,6 +131,8 @@ func (s *screen) taskButtons(t command.Task) []fyne.CanvasObject {
 	}
 	buttons := ui.WayButtons(s.desk, t.Ways())
 	switch kind := today.KindOf(t.Kind); {
+	case t.Kind == today.TaskBeforeSettle:
+		return []fyne.CanvasObject{ui.CompactButton(xwidget.Secondary, kind.Button, func() { forms.OpenBeforeSettle(s.desk, s.data) })}
 	case t.Kind == today.TaskNewerRents:
 		return []fyne.CanvasObject{s.buttonTo(kind.Button, taskRoute(t)), s.hideButton("Dismiss", t.Kind)}
 	case slices.Contains(today.Dismissible(), t.Kind):

@@ -119,6 +119,9 @@ func (s *screen) supportParts() []fyne.CanvasObject {
 	if s.cover.Warning != "" {
 		all = append(all, xwidget.NewBanner(xwidget.BannerWarning, "", s.cover.Warning))
 	}
+	if words := s.cover.BeforeSettle(); words != "" {
+		all = append(all, xwidget.NewInsetText(words))
+	}
 	top.Add(xwidget.NewTag(look.Neutral, "For managers, not hosts"))
 	note := "Figures are exact, and include people who have since left. Low is under 75%. Select a figure to see who missed out."
 	all = append(all, parts.Card(s.supportHead(), s.supportTables(), xwidget.NewText(xwidget.Caption, note)))
@@ -143,6 +146,8 @@ func (s *screen) supportHead() fyne.CanvasObject {
 		return parts.Head(title, "", xwidget.NewButton(xwidget.Secondary, "View "+plural.Count(worst.Missed(), "person", "people"), s.opener(worst.step.Key, worst.org)))
 	case leavers > 0:
 		return parts.Head(plural.Count(leavers, "person has", "people have")+" left their job", "", xwidget.NewButton(xwidget.Secondary, "View who left", s.opener(listLeavers, "")))
+	case len(s.steps()) == 0 && s.cover.BeforeSettle() != "":
+		return parts.Head("No support has been due since these guests were added", "")
 	case len(s.steps()) == 0:
 		return parts.Head("No support is due yet", "")
 	}

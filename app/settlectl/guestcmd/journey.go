@@ -27,6 +27,8 @@ type JourneyCmd struct {
 	Stage      stageCmd            `cmd:"" help:"Show or record how far someone has got towards professional registration."`
 	Guarantees guaranteesCmd       `cmd:"" help:"List the people for whom your trust is, or has been asked to be, a guarantor."`
 	Template   journeyTemplateCmd  `cmd:"" help:"Show the steps that a trust uses, or edit them in a spreadsheet."`
+
+	BeforeSettle beforeSettleCmd `cmd:"" help:"List the guests who arrived before you had Settle, or confirm what was done for them."`
 }
 
 // arrivalArg is the arrival that a command is about.
@@ -100,7 +102,8 @@ type journeyStepOut struct {
 	By      string              `json:"by,omitempty"`
 	Changed string              `json:"changed,omitempty"`
 
-	Optional bool `json:"optional,omitempty"`
+	Optional     bool `json:"optional,omitempty"`
+	BeforeSettle bool `json:"before_settle,omitempty"`
 }
 
 // Run shows them.
@@ -113,7 +116,7 @@ func showJourney(e *cli.Env, j *arrivals.Journey, key string) error {
 	out := journeyOut{cli.IDText(j.Arrival), []journeyStepOut{}, j.Days, j.Stopped, cli.TriesOf(j.Tries), j.Left, j.LeftWhy}
 	var rows [][]string
 	for _, s := range j.Steps {
-		step := journeyStepOut{s.Key, s.Title, s.Phase, &s.Due, s.Status, s.Who, s.Floor, s.About, s.Private, s.On, s.ByName, s.Changed, s.Untracked}
+		step := journeyStepOut{s.Key, s.Title, s.Phase, &s.Due, s.Status, s.Who, s.Floor, s.About, s.Private, s.On, s.ByName, s.Changed, s.Untracked, s.BeforeSettle}
 		if s.Due.IsZero() {
 			step.Due = nil
 		}
@@ -185,6 +188,7 @@ func (c *tickArgs) tick(e *cli.Env, state core.StepState) error {
 		case s != nil && s.Known && s.Status == arrivals.StatusDone:
 			e.Say("You cannot change this step, because Settle marked it as done automatically.")
 			return nil, nil
+		case s != nil && s.Confirmed: // it has no date yet
 		case s != nil && state == core.StepDone && s.Status == arrivals.StatusDone && s.Changed == "" && on > s.On:
 			e.Say("This step was already marked as done on an earlier date, and Settle has kept that date. "+
 				"To change the date, first run: %s", cli.ShellLine("journey undo", cli.ShortID(j.Arrival), c.Step))

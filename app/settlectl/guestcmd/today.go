@@ -300,6 +300,8 @@ func otherLines(x command.Task) []string {
 	switch topic := today.KindOf(x.Kind).Topic; {
 	case len(x.Ways()) == 0 && !x.About.IsZero():
 		return answerLines(x)
+	case x.Kind == today.TaskBeforeSettle:
+		return []string{"List the guests: " + cli.ShellLine("journey before-settle")}
 	case topic == today.TopicPayments:
 		return []string{"View rent owed: " + cli.ShellLine("owed --months")}
 	case topic == today.TopicRents:

@@ -141,7 +141,7 @@ func withoutStops(in arrivals.JourneyInput) (_ arrivals.JourneyInput, stopped bo
 func (r *Record) outsidePickup(step *arrivals.PlannedStep) (Outcome, error) {
 	a := r.Arrival
 	isOutside := step != nil && !step.Optional && step.Status == arrivals.StatusNotNeeded && a.ArrangedFor(core.GapPickup)
-	if !isOutside || core.LandedBy(a.Facts.At) > r.Now {
+	if !isOutside || step.BeforeSettle || core.LandedBy(a.Facts.At) > r.Now {
 		return NotDue, nil
 	}
 	fields, err := a.Opened(r.OpenDetails)

@@ -46,6 +46,7 @@ type Person struct {
 	NoBed    bool      // is recorded for the night that they landed
 	Unhoused core.Date // when their stay ended, if no next home is recorded
 
+	Inherited  bool // see [arrivals.InheritedOn]
 	PhonedLate bool // their first call was made, but over a week after it was due
 
 	SupportWorker bool // a medical support worker
@@ -68,7 +69,8 @@ const (
 	Untracked         // nobody was asked to record it
 	Missed
 	Received
-	Unknown // the reader cannot open the details
+	Unknown      // the reader cannot open the details
+	BeforeSettle // it was due then. Counting only what has been recorded since would give a false share
 )
 
 // Outcome returns what became of a step.
@@ -83,7 +85,7 @@ func (p *Person) Outcome(key string) Outcome {
 
 // Of counts the steps of a journey that were done, or were due before a day: today, or the day that support ended.
 func Of(j *arrivals.Journey, until core.Date) Person {
-	p := Person{Steps: make([]Step, 0, len(j.Steps))}
+	p := Person{Steps: make([]Step, 0, len(j.Steps)), Inherited: !j.Inherited.IsZero()}
 	for i := range j.Steps {
 		if outcome := outcomeOf(&j.Steps[i], until); outcome != NotDue {
 			p.Steps = append(p.Steps, Step{j.Steps[i].Key, outcome})
@@ -95,7 +97,8 @@ func Of(j *arrivals.Journey, until core.Date) Person {
 		bed = StepBed
 	}
 	p.NoBed = p.Outcome(bed) == Missed || p.Outcome(bed) == Received && bedCameLate(j)
-	if home := j.Step("next_home"); home != nil && !home.Answered() && j.StayEnds <= until {
+	endedInSettle := j.Inherited <= j.StayEnds && j.StayEnds <= until
+	if home := j.Step("next_home"); home != nil && !home.Answered() && endedInSettle {
 		p.Unhoused = j.StayEnds
 	}
 	return p
@@ -105,6 +108,8 @@ func outcomeOf(step *arrivals.PlannedStep, until core.Date) Outcome {
 	switch {
 	case step.Optional && step.Key != "bed_booked": // Settle sees bookings for itself
 		return Untracked
+	case step.BeforeSettle:
+		return BeforeSettle
 	case step.Status == arrivals.StatusDone:
 		return Received
 	case step.Answered(), step.Due.IsZero(), step.Due >= until:

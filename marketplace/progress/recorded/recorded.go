@@ -3,6 +3,7 @@
 package recorded
 
 import (
+	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 )
@@ -12,4 +13,5 @@ type Facts struct {
 	System               *core.System
 	Assessments, Figures []command.Statement // oldest first
 	Pledges              []Pledge
+	FirstDays            arrivals.FirstDays
 }

@@ -15,8 +15,11 @@ import (
 type RecordLeaving struct {
 	Arrival core.ID
 	On      core.Date // zero is today
-	Why     string    // optional; for the trust's leads, and a pastoral person who is a coordinator
 	Open    *Agreed   // see [ArrivalDetail.Closing]
+
+	// These are optional. They are for the trust's leads, and a pastoral person who is a coordinator.
+	Because LeavingReason
+	Why     string
 }
 
 // Decide implements [command.Command].
@@ -28,6 +31,9 @@ func (c RecordLeaving) Decide(v command.View) ([]core.Draft, error) {
 	today := core.DateOf(v.Now())
 	if c.On > today || !c.On.IsZero() && c.On < a.Facts.At.Date() {
 		return nil, core.Errorf(core.Invalid, "The leaving date cannot be in the future, or before they arrived (%s).", a.Facts.At.Date().Long()).On("on")
+	}
+	if c.Because != "" && !slices.Contains(LeavingReasons, c.Because) {
+		return nil, core.Errorf(core.Invalid, "Select a reason for leaving from the list.").On("because")
 	}
 	closing, err := CloseArrival{Arrival: a.ID, Reason: core.ReasonLeft, Open: c.Open}.Decide(v)
 	if err != nil {
@@ -43,35 +49,39 @@ func (c RecordLeaving) Decide(v command.View) ([]core.Draft, error) {
 	}
 	drafts := append([]core.Draft{{Fact: left}}, closing...)
 	why, err := command.Tidy("reason", c.Why, core.MaxProse)
-	if err != nil || why == "" {
+	if err != nil || why == "" && c.Because == "" {
 		return drafts, err
 	}
 	fields := tickFields((&core.StepTicked{Step: core.LeftReasonKey, State: core.StepDone, On: left.On}))
-	fields[core.FieldLeavingReason] = why
+	Leaving{Because: c.Because, Why: why}.addTo(fields)
 	reason, err := SealAnew(v, a, &core.StepTicked{Arrival: a.ID}, fields)
 	return append(reason, drafts...), err
 }
 
 func (p *planner) readLeaving() error {
 	p.Left = p.in.Arrival.LeftOn()
-	reason := p.tick(core.LeftReasonKey).Ref
-	if p.Left.IsZero() || reason.IsZero() {
-		return nil
-	}
-	fields, err := p.log.Read(p.in.Open, reason)
-	p.LeftWhy = fields[core.FieldLeavingReason]
+	leaving, err := LeavingOf(p.in.Arrival, p.in.Open)
+	p.LeftBecause = leaving.Because
+	p.LeftWhy = leaving.Why
 	return err
 }
 
 // LeavingWords says when they left their trust, and why if the reader may know. It is empty if they have not.
 func (j *Journey) LeavingWords() string {
-	switch {
-	case j.Left.IsZero():
+	if j.Left.IsZero() {
 		return ""
-	case j.LeftWhy == "":
-		return "Left the trust on " + j.Left.Long() + "."
 	}
-	return "Left the trust on " + j.Left.Long() + ". Reason: “" + j.LeftWhy + "”"
+	words := "Left the trust on " + j.Left.Long() + "."
+	if j.LeftBecause != "" || j.LeftWhy != "" {
+		words += " Reason:"
+	}
+	if j.LeftBecause != "" {
+		words += " " + j.LeftBecause.Label() + "."
+	}
+	if j.LeftWhy != "" {
+		words += " “" + j.LeftWhy + "”"
+	}
+	return words
 }
 
 // ClosingWarnings says what closing the record does not end.

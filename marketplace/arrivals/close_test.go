@@ -47,3 +47,19 @@ func TestSomeoneWhoNeverArrivedIsNotALeaver(t *testing.T) {
 	expect.Equal(t, w.Arrival(id).Closed, true)
 	expect.Equal(t, w.Arrival(id).LeftOn(), 0)
 }
+
+func TestAReasonFromTheListIsAsPrivateAsHerOwnWords(t *testing.T) {
+	w := markettest.NewWorld(t)
+	lead := w.Join("Ruth", "RXX", core.RoleLead)
+	id := lead.Arrival()
+	w.AdvanceTo(w.Arrival(id).Facts.At.Date() + 50)
+	_, err := lead.Try(arrivals.RecordLeaving{Arrival: id, Because: "weather"})
+	expect.Equal(t, core.CodeOf(err), core.Invalid)
+
+	lead.Do(arrivals.RecordLeaving{Arrival: id, Because: "pay"})
+	for reader, want := range map[*markettest.Device]arrivals.Leaving{lead: {Because: "pay"}, w.Founder: {}} {
+		got, err := arrivals.LeavingOf(w.Arrival(id), reader.View().Opened)
+		expect.NoError(t, err)
+		expect.Equal(t, got, want)
+	}
+}

@@ -23,6 +23,7 @@ var FieldLabels = map[core.Field]string{
 	core.FieldTaxiFare: "Who pays for the taxi", core.FieldLeavingReason: "Why you left the trust",
 	core.FieldVolunteerWish: "Your wish about a volunteer", fieldMessageWords: "What you wrote in your email", core.FieldAddress: "Address",
 	guests.FieldPlaceKind: "Type of place", guests.FieldNightPrice: "Price", guests.FieldPlacePayer: "Who pays",
+	fieldLeftBecause:       "Type of reason for leaving",
 	guests.FieldOwnColumns: "Your lead’s own records",
 	core.FieldBuddy:        "Named as your buddy", core.FieldBuddyPhone: "Buddy’s number", core.FieldMentor: "Named as your mentor", core.FieldMentorPhone: "Mentor’s number",
 }
@@ -55,6 +56,8 @@ func DescribeField(f core.Field, value string) (label, text string) {
 		} else {
 			text = "Followed up"
 		}
+	case fieldLeftBecause:
+		text = LeavingReason(text).Label()
 	case guests.FieldPlaceKind:
 		text = guests.PlaceKind(text).Label()
 	case guests.FieldNightPrice:

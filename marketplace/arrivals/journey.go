@@ -202,12 +202,13 @@ type Journey struct {
 	NotShared []core.TeamMember
 
 	// MustMoveOn means that their stay is about to end, or has ended, with no next home recorded.
-	MustMoveOn bool
-	Stage      RegistrationStage
-	Left       core.Date // see [core.Arrival.LeftOn]
-	LeftWhy    string
-	OwnHome    bool // see [core.Arrival.HasOwnHome]
-	InUK       bool // see [core.Arrival.InUK]
+	MustMoveOn  bool
+	Stage       RegistrationStage
+	Left        core.Date // see [core.Arrival.LeftOn]
+	LeftBecause LeavingReason
+	LeftWhy     string
+	OwnHome     bool // see [core.Arrival.HasOwnHome]
+	InUK        bool // see [core.Arrival.InUK]
 
 	Help      []WantedHelp // as far as the reader can open their wishes, even if the journey has stopped
 	Colleague bool         // see [RecordColleague]

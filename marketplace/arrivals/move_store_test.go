@@ -1,7 +1,6 @@
 package arrivals_test
 
 import (
-	"maps"
 	"slices"
 	"testing"
 	"time"

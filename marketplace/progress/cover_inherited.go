@@ -48,5 +48,5 @@ func beforeSettleWords(guests report.Cell, isExact bool) string {
 	default:
 		who = "About " + plural.Of(int(n), "guest")
 	}
-	return who + " arrived before Settle had their records. Support, calls and hosts’ approvals from that time are not recorded, so no share includes them."
+	return who + " arrived before Settle had their records. Support, calls and hosts’ approvals from that time are not recorded, and are left out of these figures."
 }

@@ -5,6 +5,7 @@ import (
 	"maps"
 	"slices"
 
+	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/report"
@@ -32,16 +33,9 @@ var (
 	}
 	trainingGroups = []Choice{{TrainedUK, "Trained in the UK"}, {TrainedOverseas, "Trained overseas"}, {"unknown", "Training not known"}}
 
-	Groups   = slices.Concat([]Choice{{AllStaff, "All staff"}}, trainingGroups, staffGroups)
-	Measures = []Choice{{Headcount, "Headcount"}, {Leavers, "Leavers"}, {Promoted, "Promoted"}}
-	Reasons  = []Choice{
-		{"pay", "Pay or living costs"},
-		{"career", "Career development"},
-		{"relocation", "Relocation or family"},
-		{"balance", "Work-life balance"},
-		{"treatment", "Treatment at work"},
-		{"other", "Another reason"},
-	}
+	Groups          = slices.Concat([]Choice{{AllStaff, "All staff"}}, trainingGroups, staffGroups)
+	Measures        = []Choice{{Headcount, "Headcount"}, {Leavers, "Leavers"}, {Promoted, "Promoted"}}
+	Reasons         = leavingReasons()
 	SurveyQuestions = []Choice{
 		{"harassment", "Experienced harassment from colleagues"},
 		{"discrimination", "Experienced discrimination"},
@@ -51,6 +45,13 @@ var (
 
 	rateLabels = map[string]string{Leavers: "Turnover", Promoted: "Progression"}
 )
+
+func leavingReasons() (all []Choice) {
+	for _, reason := range arrivals.LeavingReasons {
+		all = append(all, Choice{string(reason), reason.Label()})
+	}
+	return all
+}
 
 // FiguresNote explains the workforce figures.
 const FiguresNote = "Workforce counts are rounded to the nearest 5. A star (*) replaces any count from 1 to 7, and any " +

@@ -38,6 +38,7 @@ type paper struct {
 	cover   *Cover
 	year    *Cover         // the 12 months to the end of the period
 	recent  support.People // who arrived in the last retentionMonths
+	staff   support.People // see [paper.readStaff]
 	outlook cohort.Outlook
 	cost    *costs // nil if the author may not know it
 
@@ -79,6 +80,7 @@ func (p *Progress) BoardPaper(ctx context.Context, wanted PaperPeriod) (report.R
 	if anyShown(topics) { // last, because programs may find the others by position
 		r.Sections, r.Notes = append(r.Sections, b.homesSection()), append(r.Notes, b.homesNote())
 	}
+	r.Sections = append(r.Sections, b.staffSections()...)
 	if r.Practice {
 		r.Notes = append(r.Notes, report.PracticeMark)
 	}
@@ -133,6 +135,7 @@ func (b *paper) assemble(front []report.Section, topics []topic) report.Report {
 	}
 	if b.exact {
 		r.Internal, r.Private, sharing = true, true, internalNote
+		r.Notes = append(r.Notes, hotelsNote)
 	}
 	r.Notes = append(r.Notes, sharing,
 		"This paper shows each organisation’s latest self-assessment, pledges and workforce figures, as of "+b.Today.Long()+".")

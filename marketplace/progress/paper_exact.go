@@ -6,15 +6,16 @@ import (
 
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/nights"
 	"settle.example/settle/marketplace/report"
 	"settle.example/settle/marketplace/safety"
 )
 
 // An internal paper is exact about what the scheme did. Whatever an answer, an incident or a stop can change is published
-// as in the ordinary paper, and so are leavers and the workforce.
+// as in the ordinary paper. So are the workforce, and the leavers of any trust that the author does not lead.
 
 const internalNote = "This paper has exact figures for what the scheme did, so a host could recognise their own guest. " +
-	"Figures for guests’ answers, incidents, beds, leavers and the workforce are hidden or rounded, as in the ordinary paper."
+	"Figures for guests’ answers, incidents, beds and the workforce are hidden or rounded, as in the ordinary paper. " + onlyLeadsNote
 
 const exactCoverNote = "Figures for support are based on what is recorded in Settle. They " + whoCounts +
 	" Confirmed beds are rounded to the nearest 10%, and a star (*) means that fewer than 8 people needed one."
@@ -34,8 +35,11 @@ func (b *paper) readExactly(ctx context.Context) (err error) {
 		if *p, err = b.readPeriod(ctx, p.Range, false); err != nil {
 			return err
 		}
+		if p.hotels, err = b.src.HotelNights(ctx, nights.Filter{From: p.From, To: p.To}); err != nil {
+			return err
+		}
 	}
-	return nil
+	return b.readStaff(ctx)
 }
 
 func peopleCell(n int, exact bool) report.Cell {

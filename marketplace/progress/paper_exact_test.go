@@ -36,7 +36,7 @@ func TestAnInternalPaperTellsACarelessSchemeFromACarefulOne(t *testing.T) {
 			expect.Equal(t, strings.Contains(pages[0], risk), careless, pages[0])
 		}
 		for _, want := range []string{
-			"140 nights in staff homes 5 guests, and 5 hosts", "whoever pays it £1,800.00", "Recorded support is low at",
+			"5 people housed, with 5 hosts 140 nights provided", "whoever pays it £1,800.00", "Recorded support is low at",
 			fmt.Sprintf("approved for the whole stay %d of 5 Guests phoned after arriving %[1]d of 5", cared),
 		} {
 			expect.Contains(t, pages[0], want)

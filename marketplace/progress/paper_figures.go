@@ -70,6 +70,10 @@ func (b *paper) keyFigures() []report.Section {
 			row(kind.Label()+toNearest5, now.help[kind], previous.help[kind], report.Int)
 		}
 	}
+	if now.hotels.Nights+previous.hotels.Nights > 0 { // last, because programs may find the others by position
+		detail("Nights in hotels", report.Int(int64(now.hotels.Nights)), report.Int(int64(previous.hotels.Nights)), report.Int)
+		detail("Cost of hotels, whoever paid", report.Pence(int64(now.hotels.Cost)), report.Pence(int64(previous.hotels.Cost)), report.Pence)
+	}
 	section := report.Section{Heading: "Key figures"}
 	if len(t.Rows) > 0 {
 		b.dropEmptyPrevious(t, 2)
@@ -82,7 +86,7 @@ func (b *paper) keyFigures() []report.Section {
 		}
 		section.Paragraphs, section.Table = []string{strings.TrimSpace(intro + " " + b.periods.withoutSaving())}, t
 	}
-	if len(b.recent) > 0 {
+	if len(b.recent) > len(b.recentStaff()) { // or the results have the exact number
 		section.Paragraphs = append(section.Paragraphs, b.leaversSentence())
 	}
 	if section.Paragraphs == nil {

@@ -21,7 +21,7 @@ const (
 
 const noRisks = "Settle has found no risks in the figures shown. It cannot judge figures that are hidden or not recorded."
 
-// frontPage returns what a board needs in order to act, with the bad news first.
+// frontPage returns what a board needs in order to act, with the bad news first. An internal paper's results come before that.
 func (b *paper) frontPage(topics []topic, chart *report.Chart) []report.Section {
 	risks := b.risks()
 	opening := report.Section{Heading: "The board is asked to note", Bullets: true, Lead: true}
@@ -35,6 +35,9 @@ func (b *paper) frontPage(topics []topic, chart *report.Chart) []report.Section 
 	}
 	if opening.Paragraphs == nil { // the paper must not open with only good news while there is a risk
 		opening.Paragraphs, others.Paragraphs = others.Paragraphs, nil
+	}
+	if b.exact {
+		opening.Paragraphs = append(b.internalOpening(), opening.Paragraphs...)
 	}
 	nights := strings.TrimSpace("Nights: " + b.nightsSentence() + " " + b.periods.now.caveat())
 	opening.Paragraphs = append(opening.Paragraphs, nights)

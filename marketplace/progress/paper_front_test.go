@@ -278,7 +278,7 @@ func TestThePaperSaysWhichNightsHaveNoSaving(t *testing.T) {
 
 func TestSilenceIsNotReadAsFeelingSafe(t *testing.T) {
 	b := &paper{cover: &Cover{}}
-	for f, want := range map[safety.Figures]string{
+	for f, want := range map[*safety.Figures]string{
 		{Guests: 30, FeltSafe: 30, Unanswered: 1}: "[Some guests have no answer",
 		{Unanswered: 2}:                            "[No guest’s answer is recorded.]",
 		{Guests: 5, FeltSafe: 5}:                   "[The result is hidden",
@@ -287,15 +287,15 @@ func TestSilenceIsNotReadAsFeelingSafe(t *testing.T) {
 		{Guests: 30, FeltSafe: 30, Unread: 1}:      "[Some answers are not counted",
 		{Guests: 30, FeltSafe: 30}:                 "[]",
 	} {
-		b.safety = guestSafety{allowed: true, now: f}
+		b.safety = guestSafety{allowed: true, now: *f}
 		expect.Contains(t, fmt.Sprint(b.answersRisk().facts), want, f)
 	}
 }
 
 func TestAPaperThatMentionsAnIncidentIsForAPrivateMeeting(t *testing.T) {
 	b := &paper{cover: &Cover{}, Progress: &Progress{}}
-	for f, private := range map[safety.Figures]bool{{Opened: 1}: true, {StillOpen: 1}: true, {Hosts: 1}: false} {
-		b.safety = guestSafety{allowed: true, now: f}
+	for f, private := range map[*safety.Figures]bool{{Opened: 1}: true, {StillOpen: 1}: true, {Hosts: 1}: false} {
+		b.safety = guestSafety{allowed: true, now: *f}
 		expect.Equal(t, strings.Contains(fmt.Sprint(requests([]risk{b.safetyRisk()})), "private meeting"), private, f)
 	}
 	earlier := safetySection("", safety.Figures{}, safety.Figures{Opened: 1}, false)

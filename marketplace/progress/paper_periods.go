@@ -32,6 +32,8 @@ type period struct {
 	calls  Share         // first calls that were made in time, to the guests who landed
 
 	lateCalls int
+
+	hotels nights.Hotels // only in an internal paper
 }
 
 // periods is a period with the one before it.

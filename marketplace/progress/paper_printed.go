@@ -36,6 +36,9 @@ func (b *paper) results() report.Section {
 	if !b.periods.areEquallyLong() {
 		previous = period{}
 	}
+	if b.exact {
+		return b.internalResults(previous)
+	}
 	caveats := strings.TrimSpace(now.caveat() + " " + b.beforeSettle())
 	s := report.Section{Layout: report.Glance, Paragraphs: []string{caveats}}
 	if !isPositive(now.total.Nights) {
@@ -52,14 +55,11 @@ func (b *paper) results() report.Section {
 		tile(b.about(homes), "nights in staff homes"+changeSince(previous.ledger.InStaffHomes(), homes))
 	}
 	if guests, _ := b.guests().Number(); guests > 0 {
-		label := "guests"
-		if guests == 1 {
-			label = "guest"
-		}
+		label := nounFor(int(guests), "guest", "guests")
 		if hosts, _ := b.hosts(now).Number(); hosts > 0 {
-			label += ", and " + b.unlessExact("about ") + plural.Of(int(hosts), "host")
+			label += ", and about " + plural.Of(int(hosts), "host")
 		}
-		tile(b.unlessExact("About ")+b.guests().String(), label)
+		tile("About "+b.guests().String(), label)
 	}
 	if isPositive(now.total.Saving) {
 		tile(now.total.Saving.String(), "below local rents (estimated)")

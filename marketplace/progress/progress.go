@@ -28,6 +28,7 @@ import (
 // Source is what the package reads. The store is one.
 type Source interface {
 	nights.HelpSource
+	nights.HotelSource
 	support.Source
 	cohort.OutlookSource
 	safety.Source

@@ -33,6 +33,8 @@ type Ledger struct {
 
 	SeveralTrusts bool         // so the report says that it covers them all
 	Supply        []nights.Row // the same nights, grouped only by supply
+
+	Hotels nights.Hotels // only an internal report shows these
 }
 
 // NightsRow is a row of the ledger as it may leave the computer.
@@ -200,7 +202,7 @@ func Nights(l Ledger) Report {
 	}
 	r.Notes = append(r.Notes, l.SavingNotes()...)
 	r.Sections = []Section{{Table: t}}
-	for _, words := range []string{l.staffHomesSentence(), l.Caveats.Uncounted(l.Internal), l.Caveats.Assumed(l.Internal), l.Late()} {
+	for _, words := range []string{l.hotelWords(), l.staffHomesSentence(), l.Caveats.Uncounted(l.Internal), l.Caveats.Assumed(l.Internal), l.Late()} {
 		if words != "" {
 			r.Sections[0].Paragraphs = append(r.Sections[0].Paragraphs, words)
 		}
@@ -214,6 +216,14 @@ func Nights(l Ledger) Report {
 		r.Sections[0].Chart = l.monthChart(rows)
 	}
 	return r
+}
+
+// hotelWords is empty for a report about one organisation's hosts, because a hotel has none.
+func (l Ledger) hotelWords() string {
+	if !l.Internal || l.HostOrg != "" {
+		return ""
+	}
+	return l.Hotels.Words()
 }
 
 // headline gives the exact total, so it is only for an internal report.

@@ -28,10 +28,10 @@ func (s *Store) Arrived(ctx context.Context, f support.Filter) (all support.Peop
 		}
 		var toFold []traveller
 		for _, l := range landings {
-			l.inCare = f.Detail == support.Wishes || f.Detail == support.Registration
+			l.inCare = f.Detail == support.Wishes || f.Detail == support.Private
 			switch {
 			case l.inCare && (!a.actsFor(l.org) || a.mask.hides(l.id)):
-			case f.Detail == support.Registration && !a.sys.IsLeadAt(a.me, l.org, a.today):
+			case f.Detail == support.Private && !a.sys.IsLeadAt(a.me, l.org, a.today):
 			case f.Detail == support.DatesOnly && !l.closed && !l.noShow:
 				all = append(all, &support.Person{Arrival: l.id, Org: a.sys.OrgOn(l.org, a.today), Landed: l.at.Date()})
 			default:

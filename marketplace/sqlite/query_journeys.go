@@ -174,7 +174,9 @@ const (
 	gapsAhead     = "SELECT 1 FROM gap WHERE arrival = a.arrival AND shown > :now"
 	hasBrokenPlan = "EXISTS (" + gapsAhead + " AND (cause <> {cause: none} OR kind NOT IN ({gap: bed, pickup})))"
 
-	isHosted = `a.at < :nearUntil AND (a.arranged <> '' AND instr(char(10) || a.arranged, char(10) || {gap: bed} || ' ')
+	hasBedOutside = `a.arranged <> '' AND instr(char(10) || a.arranged, char(10) || {gap: bed} || ' ')`
+
+	isHosted = `a.at < :nearUntil AND (` + hasBedOutside + `
 		OR EXISTS (SELECT 1 FROM booking_person p CROSS JOIN booking b ON b.booking = p.booking WHERE p.arrival = a.id
 			AND (b.state = {booking: confirmed} OR b.arrived_on > 0) AND iif(b.left_on > 0, b.left_on, b.ends) > :callsFrom))`
 

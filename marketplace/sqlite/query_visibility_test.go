@@ -106,6 +106,7 @@ func (w *scheme) queries(t *testing.T) map[string][][]any {
 		"FixBlocks":       {{8}},
 		"Caveats":         {{nights.Filter{}}},
 
+		"HotelNights":      {{nights.Filter{}}},
 		"UnrecordedNights": {{nights.Filter{}}},
 		"BookedUnchecked":  {{core.Range{From: core.MinDate, To: core.MaxDate}}},
 
@@ -113,7 +114,7 @@ func (w *scheme) queries(t *testing.T) map[string][][]any {
 			{support.Filter{Landed: core.Range{To: core.MaxDate}}},
 			{support.Filter{Landed: core.Range{To: core.MaxDate}, Detail: support.Steps}},
 			{support.Filter{Landed: core.Range{To: core.MaxDate}, Detail: support.Wishes}},
-			{support.Filter{Landed: core.Range{To: core.MaxDate}, Detail: support.Registration}},
+			{support.Filter{Landed: core.Range{To: core.MaxDate}, Detail: support.Private}},
 		},
 
 		"Nights":         {{nights.Filter{}}},

@@ -3,6 +3,7 @@ package arrival
 import (
 	"cmp"
 	"context"
+	"slices"
 	"strings"
 
 	"fyne.io/fyne/v2"
@@ -129,18 +130,26 @@ func (s *screen) askToJoin(others []xwidget.Option) {
 func (s *screen) askLeaving() {
 	field, day := s.dateField("Leaving date", "This is counted on the Progress page, and is not encrypted", s.journey.Today)
 	const readers = "Only the trust’s leads can see this, and their pastoral contact if that person is a coordinator"
-	why := textOf("")
+	var reasons []xwidget.Option
+	for _, reason := range append(slices.Clip(arrivals.LeavingReasons), "") {
+		reasons = append(reasons, xwidget.Option{Value: string(reason), Label: reason.Label()})
+	}
+	because, why := xwidget.NewSelect("Select a reason", reasons, nil), textOf("")
 	example, _ := s.detail.Closing(core.ReasonLeft)
 	ui.ActForm{
 		Example: example,
 		Title:   "When did " + name(s.detail) + " leave?", Verb: "Save and close arrival", Toast: "The arrival has been closed.",
 		Body: strings.Join(s.detail.ClosingWarnings(), " "),
 		Fields: []*xwidget.Field{
-			field, xwidget.NewField("Why they left (optional)", readers, why),
+			field,
+			xwidget.NewField("Main reason (optional)", "The trust’s leads can count these reasons in an internal board paper, without names", because),
+			xwidget.NewField("Why they left (optional)", readers, why),
 		},
 		Command: func() command.Command {
 			closing, _ := s.detail.Closing(core.ReasonLeft)
-			return arrivals.RecordLeaving{Arrival: closing.Arrival, On: day(), Why: why.Text(), Open: closing.Open}
+			return arrivals.RecordLeaving{
+				Arrival: closing.Arrival, On: day(), Because: arrivals.LeavingReason(because.Value()), Why: why.Text(), Open: closing.Open,
+			}
 		},
 	}.Show(s.desk)
 }

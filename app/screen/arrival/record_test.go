@@ -23,9 +23,10 @@ func TestLeavingTheTrustAsksWhenAndWhy(t *testing.T) {
 	expect.Len(t, desk.Done, 0)
 	form := desk.LastDialog().Content
 	uitest.Wants(t, form, "their pastoral contact if that person is a coordinator")
-	uitest.All[*xwidget.Field](form)[1].Control.(*xwidget.TextField).SetText("A promotion")
+	uitest.All[*xwidget.Select](form)[0].SetValue("career")
+	uitest.All[*xwidget.Field](form)[2].Control.(*xwidget.TextField).SetText("A promotion")
 	uitest.Answer(t, desk, "Save and close arrival")
-	expect.Equal(t, g.journey().LeavingWords(), "Left the trust on 29 January 2027. Reason: “A promotion”")
+	expect.Equal(t, g.journey().LeavingWords(), "Left the trust on 29 January 2027. Reason: Career development. “A promotion”")
 	expect.Equal(t, g.saved().Closed, true)
 	expect.Equal(t, g.saved().Pairings[0].State, core.PairingWithdrawn)
 }

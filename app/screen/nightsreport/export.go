@@ -155,6 +155,7 @@ func (s *screen) save(c exportChoice) {
 		}
 		ledger.Rows, ledger.Whole, ledger.Supply = got.rows, got.total, got.supply
 		ledger.Caveats, ledger.UnrecordedByMonth = got.caveats.Caveats, got.caveats.ByMonth
+		ledger.Hotels = got.hotels
 		r, help := report.Nights(ledger), exportedHelp(report.Help{Scope: ledger, HelpCounts: counts}, c.monthlyHelp)
 		if onlyHelp {
 			r = help.Report()

@@ -25,6 +25,7 @@ import (
 type Data interface {
 	asplanned.Source
 	nights.HelpSource
+	nights.HotelSource
 	probable.NightsSource
 	Nights(ctx context.Context, f nights.Filter) ([]nights.Row, error)
 	Stays(ctx context.Context, f nights.Filter) ([]nights.Stay, error)
@@ -62,6 +63,7 @@ type figures struct {
 	months  []nights.Row
 	rows    []nights.Row
 	supply  []nights.Row
+	hotels  nights.Hotels
 	caveats probable.Nights
 	orgs    members.OrgNames // for the caveats and subtitle, which may be shown before the page has its own
 }
@@ -131,7 +133,7 @@ func (s *screen) load() {
 		case !s.exact():
 			s.got = got
 			s.showShared()
-		case got.total.Nights+got.total.Planned+got.caveats.Unrecorded.Nights == 0:
+		case got.total.Nights+got.total.Planned+got.caveats.Unrecorded.Nights+got.hotels.Nights == 0:
 			s.got = got
 			s.header.SetTitle("Nights", s.subtitle())
 			s.put(s.empty())
@@ -152,6 +154,9 @@ func (s *screen) addUp(ctx context.Context, f nights.Filter, by nights.By) (figu
 		got.total = whole[0]
 	}
 	if got.caveats, err = s.data.UnrecordedNights(ctx, f); err != nil {
+		return got, err
+	}
+	if got.hotels, err = s.hotels(ctx, f); err != nil {
 		return got, err
 	}
 	if len(got.caveats.ByTrust) > 0 || f.GuestOrg != "" {
@@ -176,6 +181,18 @@ func (s *screen) addUp(ctx context.Context, f nights.Filter, by nights.By) (figu
 	return got, err
 }
 
+// hotels has none for one organisation's hosts, or for someone who only sees shared figures.
+func (s *screen) hotels(ctx context.Context, f nights.Filter) (nights.Hotels, error) {
+	if f.HostOrg != "" {
+		return nights.Hotels{}, nil
+	}
+	hotels, err := s.data.HotelNights(ctx, f)
+	if core.CodeOf(err) == core.NotAllowed {
+		return nights.Hotels{}, nil
+	}
+	return hotels, err
+}
+
 func (s *screen) show(got figures) {
 	s.got = got
 	s.header.SetTitle("Nights", s.subtitle())
@@ -190,7 +207,9 @@ func (s *screen) show(got figures) {
 		page.Add(s.table.root)
 	}
 	inHomes := xwidget.NewText(xwidget.Strong, "Nights provided in staff homes: "+s.ledger(true).InStaffHomes().String())
-	s.put(page, s.tiles.root, inHomes, xwidget.NewTitledCard("By month", s.chart))
+	inHotels := xwidget.NewText(xwidget.Body, got.hotels.Words())
+	inHotels.Hidden = inHotels.Content == ""
+	s.put(page, s.tiles.root, inHomes, inHotels, xwidget.NewTitledCard("By month", s.chart))
 }
 
 // put shows o under any warnings about the figures. The objects in top come before those warnings.
@@ -256,6 +275,8 @@ func (s *screen) Help() []ui.HelpSection {
 			"leave, using the dates recorded in Settle. If 2 people share a room for a night, this counts as 1 night. " +
 			"Future nights are not included in the total. If they have been agreed, they are shown separately as planned nights. " +
 			"Past nights of a confirmed booking are shown as “not recorded yet” until someone records that the guest arrived."},
+		{Heading: "Hotels", Body: "Nights in hotels are counted separately, up to last night, whoever paid. " +
+			"Only recruitment leads and coordinators see them, and only an internal report includes them."},
 		{Heading: "How help is counted", Body: report.HelpCounted},
 		{Heading: "How savings are calculated", Body: "The saving is the area’s average rent for a room in a shared home, " +
 			"minus all the agreed rent. It does not include planned nights, or imported stays for which Settle has no average. " +

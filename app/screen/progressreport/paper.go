@@ -79,7 +79,7 @@ func (s *screen) offerInternal(format string, months progress.PaperPeriod) {
 		}}
 	}
 	const words = "There are too few people to show most figures in the ordinary paper. An internal paper has exact figures for " +
-		"nights, guests, hosts, rent, approvals, first calls and support. You must not share it, and no host should read it. " +
+		"nights, guests, hosts, rent, hotels, approvals, first calls and support. You must not share it, and no host should read it. " +
 		"Saving it is recorded in the access log."
 	s.desk.Dialog("Most figures will be hidden", xwidget.NewText(xwidget.Body, words), cancel,
 		save("Save internal paper", xwidget.Secondary, true), save("Save ordinary paper", xwidget.Primary, false))

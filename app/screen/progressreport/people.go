@@ -157,7 +157,7 @@ func (l *peopleList) show() {
 	scope := " who arrived " + arrivedWords(l.cover.Landed)
 	switch who {
 	case listWorkers:
-		l.shown, scope = l.supportWorkers(), " at your trust"
+		l.shown, scope = l.own.SupportWorkers(), " at your trust"
 	case listLeavers:
 		l.shown = l.cover.People().At(org).Leavers()
 	default:

@@ -15,7 +15,6 @@ import (
 	"settle.example/settle/app/ui/parts"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/arrivals/support"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/nights"
@@ -26,7 +25,7 @@ import (
 type arrived struct {
 	cover  *progress.Cover
 	wishes support.People // those of its people whose wishes the reader may know
-	own    support.People // everyone at the trust where the reader is a lead, with their registration
+	own    support.People // everyone at the trust where the reader is a lead, with their registration and why they left
 }
 
 // periodOf returns the key of the route's period, or its number of months.
@@ -46,7 +45,7 @@ func readArrived(ctx context.Context, data Data, p *progress.Progress, r ui.Rout
 	if a.wishes, err = data.Arrived(ctx, support.Filter{Landed: a.cover.Landed, Detail: support.Wishes}); err != nil {
 		return a, err
 	}
-	a.own, err = data.Arrived(ctx, support.Filter{Landed: core.Range{To: p.Today + 1}, Detail: support.Registration})
+	a.own, err = data.Arrived(ctx, support.Filter{Landed: core.Range{To: p.Today + 1}, Detail: support.Private})
 	return a, err
 }
 
@@ -70,10 +69,6 @@ func (a arrived) steps() []progress.Choice {
 // orgs returns the organisations that have arrivals, by name.
 func (a arrived) orgs() []string {
 	return slices.DeleteFunc(slices.Clone(a.cover.Orgs), func(org string) bool { return len(a.cover.People().At(org)) == 0 })
-}
-
-func (a arrived) supportWorkers() support.People {
-	return a.own.Where(func(p *support.Person) bool { return p.SupportWorker })
 }
 
 // gap is an organisation's figure for one kind of support.
@@ -113,7 +108,7 @@ func (s *screen) supportParts() []fyne.CanvasObject {
 	top := xwidget.Row(look.Space16, xwidget.Sized(210, choose), xwidget.Grow(muted(dates)))
 	all := []fyne.CanvasObject{top}
 	if len(s.cover.People()) == 0 { // nobody arrived, or the reader may only see what can be shared
-		all = slices.Concat(all, s.sectionCards(s.cover.Report().Sections), s.supportWorkerCards())
+		all = slices.Concat(all, s.sectionCards(s.cover.Report().Sections), s.leaverCards(), s.supportWorkerCards())
 		return append(all, xwidget.NewText(xwidget.Caption, progress.CoverNote))
 	}
 	if s.cover.Warning != "" {
@@ -125,7 +120,7 @@ func (s *screen) supportParts() []fyne.CanvasObject {
 	top.Add(xwidget.NewTag(look.Neutral, "For managers, not hosts"))
 	note := "Figures are exact, and include people who have since left. Low is under 75%. Select a figure to see who missed out."
 	all = append(all, parts.Card(s.supportHead(), s.supportTables(), xwidget.NewText(xwidget.Caption, note)))
-	return append(append(all, s.supportWorkerCards()...), s.folds.New("help", "Help that could be shared", func() fyne.CanvasObject {
+	return append(slices.Concat(all, s.leaverCards(), s.supportWorkerCards()), s.folds.New("help", "Help that could be shared", func() fyne.CanvasObject {
 		return xwidget.VBox(look.Space16, s.sectionCards(s.cover.HelpSections())...)
 	}))
 }
@@ -167,18 +162,26 @@ func (s *screen) opener(list, org string) func() {
 	}
 }
 
+// leaverCards is empty unless the reader leads a trust that someone has left.
+func (s *screen) leaverCards() []fyne.CanvasObject {
+	if len(s.own.Leavers()) == 0 {
+		return nil
+	}
+	under := "At " + s.progress.Name(s.own[0].Org) + ", whenever they arrived. Do not share."
+	reasons := xwidget.NewText(xwidget.Body, plural.Capital(s.own.ReasonsInWords())+".")
+	return []fyne.CanvasObject{parts.Card(parts.Head("Why people left", under), reasons)}
+}
+
 // supportWorkerCards is empty unless the reader leads a trust that has medical support workers, or may have.
 func (s *screen) supportWorkerCards() []fyne.CanvasObject {
-	workers := s.supportWorkers()
-	registered := workers.Where(func(p *support.Person) bool { return p.Stage == arrivals.StageRegistered })
-	unreadable := s.own.Where(func(p *support.Person) bool { return p.Unreadable })
+	workers, unreadable := s.own.SupportWorkers(), s.own.Unreadable()
 	if len(workers)+len(unreadable) == 0 {
 		return nil
 	}
 	title, under := "Medical support workers", "At "+s.progress.Name(s.own[0].Org)+", whenever they arrived, including any who have left. Do not share."
 	var view fyne.CanvasObject
 	if len(workers) > 0 {
-		title += ": " + outOf(len(registered), len(workers)) + " recorded as registered"
+		title += ": " + outOf(len(workers.Registered()), len(workers)) + " recorded as registered"
 		view = xwidget.NewButton(xwidget.Secondary, "View their stages", s.opener(listWorkers, ""))
 	}
 	if len(unreadable) > 0 {

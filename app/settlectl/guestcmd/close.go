@@ -19,13 +19,14 @@ type CloseCmd struct {
 	Arrival string      `arg:"" help:"The ID of the arrival. You can enter just the first 6 characters."`
 	Reason  core.Reason `default:"arrival_cancelled" placeholder:"REASON" help:"${reasons} Every reason ends their support, even found_own_home. To record a home and continue their support, use: settlectl journey home ARRIVAL --own"`
 	On      core.Date   `year:"past" placeholder:"DATE" help:"With --reason left, the date they left the trust. This is not encrypted. Default: today."`
+	Because string      `enum:",pay,career,relocation,balance,treatment,other" default:"" placeholder:"REASON" help:"With --reason left, the main reason: pay, career, relocation, balance (work-life balance), treatment (at work) or other. This is encrypted. The trust's leads can count it in an internal board paper."`
 	Why     string      `placeholder:"TEXT" help:"With --reason left, why they left. This is encrypted."`
 }
 
 // Run cancels their bookings and pairings, and prints who needs to know.
 func (c *CloseCmd) Run(e *cli.Env) error {
-	if c.Reason != core.ReasonLeft && (!c.On.IsZero() || c.Why != "") {
-		return cli.UsageError{Err: errors.New("--on and --why can only be used with --reason left")}
+	if c.Reason != core.ReasonLeft && (!c.On.IsZero() || c.Why != "" || c.Because != "") {
+		return cli.UsageError{Err: errors.New("--on, --because and --why can only be used with --reason left")}
 	}
 	return e.WithID(e.Arrival, c.Arrival, func(s *sqlite.Store, id core.ID) error {
 		d, err := s.ArrivalDetail(e.Ctx, id)
@@ -35,7 +36,7 @@ func (c *CloseCmd) Run(e *cli.Env) error {
 		closing, told := d.Closing(c.Reason)
 		var command command.Command = closing
 		if c.Reason == core.ReasonLeft {
-			command = arrivals.RecordLeaving{Arrival: id, On: c.On, Why: c.Why, Open: closing.Open}
+			command = arrivals.RecordLeaving{Arrival: id, On: c.On, Because: arrivals.LeavingReason(c.Because), Why: c.Why, Open: closing.Open}
 		}
 		if _, err := e.DoUnasked(s, command); err != nil {
 			return err

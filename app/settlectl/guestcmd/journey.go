@@ -86,6 +86,8 @@ type journeyOut struct {
 
 	Left    core.Date `json:"left_on,omitzero"`
 	LeftWhy string    `json:"left_why,omitempty"`
+
+	LeftBecause arrivals.LeavingReason `json:"left_because,omitempty"`
 }
 
 type journeyStepOut struct {
@@ -113,7 +115,7 @@ func (c *journeyShowCmd) Run(e *cli.Env) error {
 
 // showJourney prints all steps as JSON. As text it prints only the named one, if any.
 func showJourney(e *cli.Env, j *arrivals.Journey, key string) error {
-	out := journeyOut{cli.IDText(j.Arrival), []journeyStepOut{}, j.Days, j.Stopped, cli.TriesOf(j.Tries), j.Left, j.LeftWhy}
+	out := journeyOut{cli.IDText(j.Arrival), []journeyStepOut{}, j.Days, j.Stopped, cli.TriesOf(j.Tries), j.Left, j.LeftWhy, j.LeftBecause}
 	var rows [][]string
 	for _, s := range j.Steps {
 		step := journeyStepOut{s.Key, s.Title, s.Phase, &s.Due, s.Status, s.Who, s.Floor, s.About, s.Private, s.On, s.ByName, s.Changed, s.Untracked, s.BeforeSettle}

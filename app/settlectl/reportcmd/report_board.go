@@ -20,7 +20,7 @@ type BoardCmd struct {
 
 	SinceStart  bool `xor:"months" help:"Cover every complete month since the first stay."`
 	LastQuarter bool `xor:"months,to" help:"Cover the last quarter that has ended, such as July to September."`
-	Internal    bool `help:"Give exact figures for nights, guests, hosts, rent, approvals, first calls and support. It is for the scheme's managers, and no host should read it. Only coordinators can do this."`
+	Internal    bool `help:"Give exact figures for nights, guests, hosts, rent, hotels, approvals, first calls and support. A lead also gets their own trust's leavers and registrations. It is for the scheme's managers, and no host should read it. Only coordinators can do this."`
 	documentFlags
 }
 

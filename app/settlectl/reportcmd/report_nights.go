@@ -42,6 +42,14 @@ func (c *NightsCmd) Run(e *cli.Env) error {
 			return err
 		}
 		l.Caveats, l.UnrecordedByMonth = unrecorded.Caveats, unrecorded.ByMonth
+		if l.Internal {
+			if l.Hotels, err = s.HotelNights(e.Ctx, f); err != nil {
+				return err
+			}
+		}
+		if hotels := l.Hotels.Words(); hotels != "" && c.Format == "csv" {
+			e.Say("%s", hotels)
+		}
 		if late := l.Late(); late != "" && c.Format == "csv" { // which holds the table alone
 			e.Say("%s", late)
 		}
@@ -96,8 +104,17 @@ type nightsOut struct {
 	// Only in an internal report.
 	UnrecordedByMonth map[string]int `json:"unrecorded_by_month,omitzero"`
 	UnrecordedByOrg   map[string]int `json:"unrecorded_by_guest_org,omitzero"`
+	*hotelsOut
 
 	InStaffHomes *int64 `json:"staff_home_nights"`
+}
+
+type hotelsOut struct {
+	Nights     int   `json:"hotel_nights"`
+	Cost       int64 `json:"hotel_cost_pence"`
+	Unpriced   int   `json:"hotel_nights_without_price"`
+	Unreadable int   `json:"other_stays_unreadable"`
+	NoKind     int   `json:"other_stays_without_kind"`
 }
 
 type nightsRowOut struct {
@@ -126,6 +143,7 @@ func writeNights(w io.Writer, l report.Ledger, help report.Help, unrecorded prob
 	out.SavingNotes, out.InStaffHomes = cli.OrEmpty(l.SavingNotes()), number(l.NightsIn(core.SupplyHome.String()))
 	if l.Internal {
 		out.Uncapped = &l.Whole.Uncapped
+		out.hotelsOut = &hotelsOut{l.Hotels.Nights, int64(l.Hotels.Cost), l.Hotels.Unpriced, l.Hotels.Unreadable, l.Hotels.NoKind}
 		out.UnrecordedByMonth, out.UnrecordedByOrg = map[string]int{}, unrecorded.ByTrust
 		for first, nights := range unrecorded.ByMonth {
 			out.UnrecordedByMonth[first.Time().Format("2006-01")] = nights

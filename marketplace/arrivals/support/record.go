@@ -78,8 +78,8 @@ func (r *Record) Person(detail Detail) (p Person, err error) {
 		p, err = r.steps()
 	case Wishes:
 		p, err = r.wishes()
-	case Registration:
-		p, err = r.registration()
+	case Private:
+		p, err = r.private()
 	case DatesOnly:
 	}
 	p.Arrival, p.Closed = a.ID, a.Closed

@@ -28,10 +28,10 @@ type Detail uint8
 
 // The details.
 const (
-	DatesOnly    Detail = iota
-	Steps               // and beds. It adds people who landed earlier if a stay of theirs ended in the period
-	Wishes              // for a mentor, of only the people for whom the reader is a lead or coordinator
-	Registration        // of only the people at the trust where the reader is a lead
+	DatesOnly Detail = iota
+	Steps            // and beds. It adds people who landed earlier if a stay of theirs ended in the period
+	Wishes           // for a mentor, of only the people for whom the reader is a lead or coordinator
+	Private          // registration and reasons for leaving, of only the people at the trust where the reader is a lead
 )
 
 // Person is someone who arrived.
@@ -49,6 +49,7 @@ type Person struct {
 	Inherited  bool // see [arrivals.InheritedOn]
 	PhonedLate bool // their first call was made, but over a week after it was due
 
+	LeftBecause   arrivals.LeavingReason
 	SupportWorker bool // a medical support worker
 	Stage         arrivals.RegistrationStage
 	Unreadable    bool // they may be one, but the reader cannot open their route or stage

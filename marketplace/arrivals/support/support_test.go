@@ -152,12 +152,12 @@ func TestWhoCanCountWishesAndRegistration(t *testing.T) {
 	for reader, due := range map[*storetest.Computer]int{lead: 1, s.coordinator: 1, other: 0} {
 		expect.Equal(t, s.people(reader, support.Wishes).Count(support.Mentor), support.Count{Due: due})
 	}
-	own := s.people(lead, support.Registration)
+	own := s.people(lead, support.Private)
 	expect.Len(t, own.Where(func(p *support.Person) bool { return p.SupportWorker }), 2)
 	expect.Len(t, own.Where(func(p *support.Person) bool { return p.Stage == arrivals.StageRegistered }), 1)
 	expect.Len(t, own.Where(func(p *support.Person) bool { return p.Unreadable }), 1)
-	expect.Len(t, s.people(other, support.Registration), 0)
-	expect.Len(t, s.people(s.coordinator, support.Registration), 0)
+	expect.Len(t, s.people(other, support.Private), 0)
+	expect.Len(t, s.people(s.coordinator, support.Private), 0)
 }
 
 func TestAPickupOutsideSettleCountsOnceItHasHappened(t *testing.T) {

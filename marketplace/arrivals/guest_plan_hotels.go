@@ -1,6 +1,8 @@
 package arrivals
 
 import (
+	"slices"
+
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/nights"
@@ -67,7 +69,7 @@ func (p *GuestPlan) sleptOutside(period core.Range) map[core.Ref]int {
 	}
 
 	slept := map[core.Ref]int{}
-	for _, run := range p.Runs() {
+	for _, run := range p.fromMovingIn().Runs() {
 		if run.Outside == nil {
 			continue
 		}
@@ -78,4 +80,14 @@ func (p *GuestPlan) sleptOutside(period core.Range) map[core.Ref]int {
 		slept[run.Outside.Said] += max(0, spent.Nights())
 	}
 	return slept
+}
+
+// fromMovingIn returns the plan without the nights on which a room waited for its guest, who may have been in a hotel.
+func (p *GuestPlan) fromMovingIn() *GuestPlan {
+	plan := *p
+	plan.beds = slices.Clone(p.beds)
+	for i, b := range plan.beds {
+		plan.beds[i].Dates.From = max(b.Dates.From, b.ArrivedOn)
+	}
+	return &plan
 }

@@ -8,8 +8,10 @@ import (
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/ui/uitest/smallscheme"
 	"settle.example/settle/internal/test/expect"
+	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
+	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/marketplace/sqlite/storetest"
 	"settle.example/settle/marketplace/today"
 )
@@ -41,7 +43,7 @@ func TestEveryKindHasAButtonThatLeadsSomewhere(t *testing.T) {
 	s := smallscheme.New(t)
 	rows, desk := rowsFor(s, s.Founder)
 	for _, kind := range today.Kinds() {
-		if _, inDialog := plannedKinds[kind]; inDialog {
+		if _, inDialog := plannedKinds[kind]; inDialog || kind == today.TaskBeforeSettle {
 			continue
 		}
 		desk.Routes = nil
@@ -52,6 +54,18 @@ func TestEveryKindHasAButtonThatLeadsSomewhere(t *testing.T) {
 		expect.NotEqual(t, today.KindOf(step).Button, "", step)
 		expect.NotEqual(t, stepRoutes[step].Page, "", step)
 	}
+}
+
+func TestTheTaskAboutGuestsFromBeforeSettleOpensItsForm(t *testing.T) {
+	s := smallscheme.New(t)
+	s.Do(s.Founder, arrivals.Arrange{Arrival: s.Guest("Ada", -20), Gap: core.GapBed})
+	rows, desk := rowsFor(s, s.Founder)
+	rows.data = struct {
+		*sqlite.Store
+		uitest.NoFolder
+	}{Store: s.Founder.Store}
+	uitest.Button(rows.task(command.Task{Kind: today.TaskBeforeSettle}), "Confirm what was done").Tapped(nil)
+	uitest.Wants(t, desk.LastDialog().Content, "Ada Example arrived on 16 December 2026")
 }
 
 func TestSafetyTasksOpenTheirTabs(t *testing.T) {

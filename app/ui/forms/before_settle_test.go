@@ -32,7 +32,7 @@ func TestEverythingFromBeforeSettleIsConfirmedInOneForm(t *testing.T) {
 	uitest.Choose(t, desk, "Yes, mark them as done")
 	test.Tap(box(desk, "The hosts made all these checks"))
 	uitest.Answer(t, desk, "Save answers")
-	expect.Equal(t, s.Booking(stays[1]).Fold.CheckOf(1).On, s.Today()-20)
+	expect.Equal(t, s.Booking(stays[1]).Fold.Checks[0].On, s.Today()-20)
 
 	forms.OpenBeforeSettle(desk, s.Founder.Store)
 	expect.Equal(t, desk.Toasts, []string{"You have recorded your answer for 2 guests and 2 right to rent checks.", inherited.NobodyWaiting})

@@ -78,8 +78,8 @@ func (r *Record) Person(detail Detail) (p Person, err error) {
 		p, err = r.steps()
 	case Wishes:
 		p, err = r.wishes()
-	case Registration:
-		p, err = r.registration()
+	case Private:
+		p, err = r.private()
 	case DatesOnly:
 	}
 	p.Arrival, p.Closed = a.ID, a.Closed
@@ -141,7 +141,7 @@ func withoutStops(in arrivals.JourneyInput) (_ arrivals.JourneyInput, stopped bo
 func (r *Record) outsidePickup(step *arrivals.PlannedStep) (Outcome, error) {
 	a := r.Arrival
 	isOutside := step != nil && !step.Optional && step.Status == arrivals.StatusNotNeeded && a.ArrangedFor(core.GapPickup)
-	if !isOutside || core.LandedBy(a.Facts.At) > r.Now {
+	if !isOutside || step.BeforeSettle || core.LandedBy(a.Facts.At) > r.Now {
 		return NotDue, nil
 	}
 	fields, err := a.Opened(r.OpenDetails)

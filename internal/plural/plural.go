@@ -4,6 +4,7 @@ package plural
 import (
 	"strconv"
 	"strings"
+	"unicode/utf8"
 )
 
 // Count returns "1 person" or "1,200 people".
@@ -39,9 +40,9 @@ func join(words []string, beforeLast string) string {
 	return strings.Join(words, "")
 }
 
-// Capital starts our own words with a capital letter. Their first letter must be ASCII.
+// Capital starts our own words with a capital letter.
 func Capital(words string) string {
-	n := min(len(words), 1)
+	_, n := utf8.DecodeRuneInString(words)
 	return strings.ToUpper(words[:n]) + words[n:]
 }
 

@@ -21,5 +21,5 @@ func TestOrdinalsAndPounds(t *testing.T) {
 		expect.Equal(t, plural.Pounds(pence), want)
 	}
 	expect.Equal(t, []string{plural.PlainPounds(120000), plural.PlainPounds(-50)}, []string{"1200.00", "-0.50"})
-	expect.Equal(t, []string{plural.Capital("no bed"), plural.Capital("")}, []string{"No bed", ""})
+	expect.Equal(t, []string{plural.Capital("no bed"), plural.Capital(""), plural.Capital("£40")}, []string{"No bed", "", "£40"})
 }

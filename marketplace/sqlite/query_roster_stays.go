@@ -74,9 +74,9 @@ func (q *rosterQuery) priceRooms(ctx context.Context, stays []*roster.Stay) erro
 	return nil
 }
 
-// hasBedOutside chooses the arrivals a with a bed that ends after one day and starts before another. It reads the lines
+// hasBedOutsideBetween chooses the arrivals a with a bed that ends after one day and starts before another. It reads the lines
 // of their arrangements as JSON.
-const hasBedOutside = `a.arranged <> '' AND EXISTS (
+const hasBedOutsideBetween = `a.arranged <> '' AND EXISTS (
 	SELECT 1 FROM json_each('[[' || replace(replace(rtrim(a.arranged, char(10)), ' ', ','), char(10), '],[') || ']]') x
 	WHERE json_extract(x.value, '$[0]') = {gap: bed} AND json_extract(x.value, '$[2]') > ? AND json_extract(x.value, '$[1]') < ?)`
 
@@ -84,7 +84,7 @@ const hasBedOutside = `a.arranged <> '' AND EXISTS (
 func (s *Store) OutsideStays(ctx context.Context, f roster.OutsideFilter) ([]roster.OutsideStay, error) {
 	return get(ctx, s.ask, func(a *asking) ([]roster.OutsideStay, error) {
 		w := landingOn(core.Range{From: f.Nights.From - core.MaxNoteAge})
-		w.and(hasBedOutside, f.Nights.From, f.Nights.To)
+		w.and(hasBedOutsideBetween, f.Nights.From, f.Nights.To)
 		a.onlyAt(ctx, &w, f.Org)
 		people, err := a.travellersWhere(ctx, "1", w.String(), w.args)
 		if err != nil {

@@ -314,6 +314,8 @@ func (c *Change) journey(v command.View, d *core.Draft) error {
 		c.add("This person has new questionnaire answers.")
 	case *core.StepTicked:
 		switch {
+		case f.Step == arrivals.StepFromTracker:
+			return nil
 		case f.Step != core.StepInUK:
 			c.add("Their first working day is now %s.", f.On.Long())
 		case f.State == core.StepDone:

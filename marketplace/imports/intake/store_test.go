@@ -2,6 +2,7 @@ package intake_test
 
 import (
 	"context"
+	"errors"
 	"slices"
 
 	"settle.example/settle/marketplace/amend"
@@ -12,6 +13,7 @@ import (
 	"settle.example/settle/marketplace/directory"
 	"settle.example/settle/marketplace/guests"
 	"settle.example/settle/marketplace/markettest"
+	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/query"
 	"settle.example/settle/marketplace/rooms"
 	"settle.example/settle/marketplace/volunteers"
@@ -100,6 +102,10 @@ func (s store) Directory(_ context.Context, org string) (*directory.Directory, e
 }
 
 func (store) Members(context.Context) ([]query.MemberRow, error) { return nil, nil }
+
+func (store) PaymentBooks(context.Context, string) (*payment.Books, error) {
+	return nil, errors.ErrUnsupported
+}
 
 func (store) Homes(context.Context) ([]rooms.HomeRow, error) { return nil, nil }
 

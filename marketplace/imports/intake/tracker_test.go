@@ -116,7 +116,7 @@ func said(plan *intake.Tracker) string {
 const (
 	plainHeadings = "Name,Ward,Landed,Host,Host phone,Postcode,Until,Rent pw,Notes\n"
 	adaWithNora   = "Ada Obi,Elm,01/02/2037,Nora Field,07700 900101,GU2 7XX,01/05/2037,98,\n"
-	adasStay      = "Ada Obi, Nora Field, 2037-02-01 to 2037-05-01, £98.00"
+	trackedStay      = "Ada Obi, Nora Field, 2037-02-01 to 2037-05-01, £98.00"
 )
 
 func TestATrackersHabitsGiveTheSameStays(t *testing.T) {
@@ -135,7 +135,7 @@ func TestATrackersHabitsGiveTheSameStays(t *testing.T) {
 		t.Run(habit, func(t *testing.T) {
 			s := newScheme(t)
 			plan := s.imports(text)
-			expect.Equal(t, s.stays(), []string{adasStay}, said(plan))
+			expect.Equal(t, s.stays(), []string{trackedStay}, said(plan))
 			expect.Len(t, plan.Refusals(), 0)
 			expect.Equal(t, []core.Pence{s.toPay(time.February), s.toPay(time.March)}, []core.Pence{0, 434_00})
 			expect.Len(t, s.month(time.March).Checks(), 0, "the lead has said that March is unpaid")
@@ -207,7 +207,7 @@ func TestARowThatCannotBeReadLosesNoOther(t *testing.T) {
 		"Bea Ray,Oak,01/03/2037,Omar Khan,,GU1 1XX,31/02/2037,98,\n" +
 		"Cal Day,Oak,01/03/2037,Pia Wood,,GU1 1XX,01/05/2037,900,\n" +
 		"Dee Fox,Oak,soon,,,,,,\n")
-	expect.Equal(t, s.stays(), []string{adasStay})
+	expect.Equal(t, s.stays(), []string{trackedStay})
 	expect.Len(t, plan.Refusals(), 3, said(plan))
 	for _, want := range []string{"Line 3 (Bea Ray): “31/02/2037” is not a real date", "Line 4 (Cal Day): ", "cap", "Line 5 (Dee Fox): “soon” is not a date"} {
 		expect.Contains(t, said(plan), want)
@@ -232,13 +232,13 @@ func TestImportingATrackerAgainKeepsWhatWasChangedInSettle(t *testing.T) {
 	s.imports(text)
 	expect.Equal(t, s.guest("Ada Obi").Own.Text("Ward"), "Yew")
 	expect.Len(t, s.guest("Bea Ray").OtherStays, 0)
-	expect.Equal(t, s.stays(), []string{adasStay})
+	expect.Equal(t, s.stays(), []string{trackedStay})
 
 	edited := strings.NewReplacer("Elm", "Fir", "01/05/2037", "15/05/2037").Replace(text)
 	expect.Contains(t, said(s.plan(edited)), "replace: ")
 	s.imports(edited, "replace=yes")
 	expect.Equal(t, s.guest("Ada Obi").Own.Text("Ward"), "Fir")
-	expect.Equal(t, s.stays(), []string{strings.Replace(adasStay, "05-01", "05-15", 1)})
+	expect.Equal(t, s.stays(), []string{strings.Replace(trackedStay, "05-01", "05-15", 1)})
 }
 
 func TestOneUndoReversesATracker(t *testing.T) {

@@ -133,21 +133,39 @@ func (b *Books) PaidOutsideBefore(day core.Date, bookings []core.ID) command.Com
 // UndoPaidOutside returns the command that withdraws some of those records, unless a later list has replaced them. It also
 // returns the day after their last month, and their bookings.
 func (b *Books) UndoPaidOutside(chosen func(list core.Ref) bool) (undo command.Command, until core.Date, bookings []core.ID) {
-	var marks unmarked
+	var lists takenBack
 	for _, list := range b.unreplaced() {
 		if !chosen(list.ref) || !list.outside || !list.paid {
 			continue
 		}
-		marks = append(marks, core.Draft{Fact: &core.RentPaid{Org: list.Org, List: list.ref}})
+		lists = append(lists, list)
 		until = max(until, monthOf(list.Month).To)
 		for _, row := range list.Rows {
 			bookings = append(bookings, row.Booking)
 		}
 	}
-	return marks, until, bookings
+	return lists, until, bookings
 }
 
-type unmarked []core.Draft
+// takenBack withdraws lists whose stays may be gone. A withdrawn list's rows still count, so the next one would ask to recover
+// that rent. An empty list, which is withdrawn too, takes the place of each.
+type takenBack []*exported
 
 // Decide implements [command.Command].
-func (c unmarked) Decide(command.View) ([]core.Draft, error) { return c, nil }
+func (c takenBack) Decide(v command.View) (drafts []core.Draft, _ error) {
+	for _, list := range c {
+		drafts = append(drafts, core.Draft{Fact: &core.RentPaid{Org: list.Org, List: list.ref}})
+		if !list.counts {
+			continue
+		}
+
+		empty := list.RentExported
+		empty.Through, empty.Replaces, empty.Parts, empty.Rows = list.Month, []core.Ref{list.ref}, 1, nil
+		ref := v.Next(len(drafts))
+		drafts = append(drafts,
+			core.Draft{Fact: &empty},
+			core.Draft{Fact: &core.RentPaid{Org: list.Org, List: ref, Outside: true}},
+			core.Draft{Fact: &core.RentPaid{Org: list.Org, List: ref}})
+	}
+	return drafts, nil
+}

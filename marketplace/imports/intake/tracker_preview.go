@@ -100,8 +100,7 @@ func (t *Tracker) isOnlyRequested(s *trackedStay) bool {
 	if !s.isAdded || s.kind != withHost || s.nights.From < t.today {
 		return false
 	}
-	isApproved := t.policy.Host == 0 || t.members.checked[s.host.id] || t.areChecked && t.awaitsChecks(s.host)
-	return s.isTentative || s.host.inDoubt || s.host.isStopped || !isApproved
+	return s.host.isStopped || t.isUnconfirmed(s)
 }
 
 // describeStays says what was assumed about the stays that are added, and who hears of them.

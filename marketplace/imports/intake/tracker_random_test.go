@@ -28,15 +28,15 @@ type inventedStay struct {
 	spelt  string     // how the row names the host
 }
 
-type inventedHost struct{ given, family, phone, postcode string }
+type inventedHost struct{ given, family, phone, address string }
 
 func (h inventedHost) name() string { return h.given + " " + h.family }
 
 var inventedHosts = []inventedHost{
-	{"Nora", "Field", "07700 900101", "GU2 7XA"},
-	{"Omar", "Khan", "07700 900102", "GU1 3XB"},
-	{"Pia", "Woodward", "07700 900103", "GU4 8XD"},
-	{"Ravi", "Stone", "07700 900104", "GU2 9XE"},
+	{"Nora", "Field", "07700 900101", "5 Larch Road GU2 7XA"},
+	{"Omar", "Khan", "07700 900102", "8 Mill Lane GU1 3XB"},
+	{"Pia", "Woodward", "07700 900103", "2 Kiln Close GU4 8XD"},
+	{"Ravi", "Stone", "07700 900104", "14 Ash Grove GU2 9XE"},
 }
 
 func inventStays(random *rand.Rand) []inventedStay {
@@ -60,12 +60,12 @@ func inventStays(random *rand.Rand) []inventedStay {
 
 // trackerOf spells each host out in her first row, as a lead would.
 func trackerOf(stays []inventedStay) string {
-	text := plainHeadings
+	text := strings.Replace(plainHeadings, "Postcode", "Host address", 1)
 	named := map[inventedHost]bool{}
 	for _, stay := range stays {
 		host := stay.spelt + ",,"
 		if !named[stay.host] {
-			host = stay.host.name() + "," + stay.host.phone + "," + stay.host.postcode
+			host = stay.host.name() + "," + stay.host.phone + "," + stay.host.address
 		}
 		named[stay.host] = true
 		text += fmt.Sprintf("%s,Elm,%s,%s,%s,%s,\n", stay.guest, stay.nights.From.String(), host, stay.nights.To.String(), stay.week)
@@ -146,6 +146,7 @@ func TestNoTrackerPaysAHostTwice(t *testing.T) {
 				expect.Len(t, plan.Hosts(), len(inventedHosts))
 				toPay := []core.Pence{s.toPay(time.January), s.toPay(time.February), s.toPay(time.March)}
 				expect.Equal(t, toPay, []core.Pence{0, 0, rentFor(stays, time.March)})
+				expect.Equal(t, s.month(time.March).Balances().Total().ToRecover, 0)
 				for _, month := range []time.Month{time.January, time.February} {
 					expect.Equal(t, s.month(month).Progress().Paid, rentFor(stays, month), month)
 				}
@@ -167,9 +168,9 @@ func TestNoTrackerSkipsAStopOrAnApproval(t *testing.T) {
 			// She comes back under another name, and the lead answers that this is someone else.
 			disguise := []inventedHost{
 				stopped,
-				{stopped.given + "h", stopped.family, "", "GU1 4XF"},
-				{"Tess", "Other", stopped.phone, "GU1 4XF"},
-				{"Tess", "Other", "", stopped.postcode},
+				{stopped.given + "h", stopped.family, "", "3 Weir Street GU1 4XF"},
+				{"Tess", "Other", stopped.phone, "3 Weir Street GU1 4XF"},
+				{"Tess", "Other", "", stopped.address},
 			}[random.IntN(4)]
 			for i := range stays {
 				if stays[i].host == stopped {

@@ -187,7 +187,7 @@ func (t *Tracker) planStays(ctx context.Context, store Store) (*trackerStep, err
 func (t *Tracker) stayRowOf(v command.View, s *trackedStay) (*stayRow, error) {
 	r := &stayRow{reader: *s.reader(), where: fmt.Sprintf("%p", s.room)}
 	r.AsBooking, r.Place = true, s.host.name
-	r.Unconfirmed = s.isTentative || s.host.inDoubt
+	r.Unconfirmed = t.isUnconfirmed(s)
 	r.Stay = core.StayImported{Org: s.org(), HostOrg: s.host.org, Nights: s.nights, Week: s.week, Group: s.guests[0].imported.Facts.Group}
 	for _, g := range s.guests {
 		r.Guests = append(r.Guests, imports.StayGuest{Arrival: g.id})
@@ -211,6 +211,13 @@ func (t *Tracker) stayRowOf(v command.View, s *trackedStay) (*stayRow, error) {
 		r.booking = s.booking.ID
 	}
 	return r, nil
+}
+
+// isUnconfirmed leaves a future stay as a request, so that a lead sees any warning about its host before confirming it.
+func (t *Tracker) isUnconfirmed(s *trackedStay) bool {
+	isApproved := t.policy.Host == 0 || t.members.checked[s.host.id] || t.areChecked && t.awaitsChecks(s.host)
+	wasConfirmed := s.booking != nil && s.booking.State != core.StateRequested
+	return s.isTentative || s.host.inDoubt || !isApproved && !wasConfirmed
 }
 
 func sameSet(booked []core.ID, listed []imports.StayGuest) bool {

@@ -116,7 +116,7 @@ func said(plan *intake.Tracker) string {
 const (
 	plainHeadings = "Name,Ward,Landed,Host,Host phone,Postcode,Until,Rent pw,Notes\n"
 	adaWithNora   = "Ada Obi,Elm,01/02/2037,Nora Field,07700 900101,GU2 7XX,01/05/2037,98,\n"
-	trackedStay      = "Ada Obi, Nora Field, 2037-02-01 to 2037-05-01, £98.00"
+	trackedStay   = "Ada Obi, Nora Field, 2037-02-01 to 2037-05-01, £98.00"
 )
 
 func TestATrackersHabitsGiveTheSameStays(t *testing.T) {
@@ -160,6 +160,7 @@ func TestATrackerWritesNothingWithoutItsAnswers(t *testing.T) {
 	}
 
 	lead := storetest.Invite(t, s.store, s.clock, t.TempDir(), "Lea Lane", s.org, core.RoleLead)
+	storetest.Exchange(t, s.store, lead)
 	expect.NotEqual(t, storetest.Digest(t, s.store), before)
 	_, err := s.tryPlan(lead, text)
 	expect.Contains(t, core.Sentence(err), "only a coordinator can add them: Nora Field")
@@ -257,6 +258,7 @@ func TestOneUndoReversesATracker(t *testing.T) {
 	for _, month := range s.month(time.March).Months {
 		expect.Equal(t, []core.Pence{month.Paid, month.NotSent}, []core.Pence{0, 0}, month.Name())
 	}
+	expect.Len(t, s.month(time.March).List.Rows, 0, "nothing to recover")
 
 	// The first answers were wrong.
 	s.imports(text, "payer=guest", "paid_until=none")

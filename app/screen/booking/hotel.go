@@ -89,7 +89,7 @@ func (o *oldStay) explain(ending arrivals.RoomEnding) string {
 	case ending == arrivals.RoomShortened:
 		return "The host will be asked to end the booking on " + day + "." + notWhere + " If the guest is not safe, report a problem first."
 	case ending == arrivals.RoomCancelled:
-		return "The booking will be cancelled, and the host will see this. " + o.cancelling(core.SideGuest, false)
+		return "The booking will be cancelled, and the host will see this. " + o.cancelling(core.SideGuest)
 	case o.leaving.Stopped:
 		return "The host will not be told. Home will ask you to end the booking once the guest is safe."
 	}

@@ -159,6 +159,20 @@ func TestNotedInARequest(t *testing.T) {
 	l.CheckRefold(2, 6)
 }
 
+func TestNightsRecordedForTheWrongGuestCanBeRecordedAgain(t *testing.T) {
+	l := fixture.NewLodging(t)
+	ada, ben := l.Lead.Arrival(), l.Lead.Arrival()
+	l.AdvanceTo(l.From + 30)
+	nights := l.Stay(-3, 2)
+	wrong := l.Lead.Do(bookings.NoteStay{Room: l.RoomID, Arrivals: []core.ID{ada}, Nights: nights}).Began[0]
+	l.Lead.Do(bookings.MarkLeft{Booking: wrong, On: nights.From})
+	right := l.Lead.Do(bookings.NoteStay{Room: l.RoomID, Arrivals: []core.ID{ben}, Nights: nights}).Began[0]
+	if got := slept(l); got[wrong] != 0 || got[right] != 2 {
+		t.Errorf("the nights are %v", got)
+	}
+	l.CheckRefold(3, 10)
+}
+
 // TestEachNightOnce has two offline people note different guests for the same night.
 func TestEachNightOnce(t *testing.T) {
 	l := fixture.NewLodging(t)

@@ -172,19 +172,25 @@ func (f *roomFold) countNights() {
 	}
 	held = JoinRanges(held)
 	for _, at := range f.noted {
-		taken := held
-		for id, other := range f.notes {
-			if id != at.booking.ID {
-				taken = append(slices.Clip(taken), other.extra...)
-			}
-		}
-		f.notes[at.booking.ID].extra = SubtractRanges(JoinRanges([]Range{at.booking.Stay(&at.noted)}), JoinRanges(taken))
+		f.claimNights(at.booking, &at.noted, held)
 	}
 	for _, b := range f.room.Bookings {
 		if n := f.notes[b.ID]; n != nil {
+			f.claimNights(b, n, held) // a correction to another stay may have freed some
 			b.takeNotes(n)
 		}
 	}
+}
+
+// claimNights gives a booking the nights of a note that no other guest has.
+func (f *roomFold) claimNights(b *Booking, n *noted, held []Range) {
+	taken := held
+	for id, other := range f.notes {
+		if id != b.ID {
+			taken = append(slices.Clip(taken), other.extra...)
+		}
+	}
+	f.notes[b.ID].extra = SubtractRanges(JoinRanges([]Range{b.Stay(n)}), JoinRanges(taken))
 }
 
 // Stay returns the nights from arrival to departure, preferring noted dates. Without a departure it runs to the

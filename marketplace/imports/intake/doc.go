@@ -12,6 +12,7 @@
 //
 //   - arrivals, rooms, offers, stays, members and directory: the lists of those records
 //   - signups: a form or emails that give people, rooms and offers at once
+//   - tracker: a lead's whole spreadsheet, which gives guests, hosts, rooms and stays at once
 //   - rents, figures and steps: tables that are only read here, and have no [Plan]
 //
 // The other families are shared by all kinds:
@@ -94,6 +95,13 @@
 // [amend.SamePerson] makes two arrivals one: those of [Plan.Alike], whose Arrival is known once the plan is applied.
 // A row that matches the closed record then updates the one that stays. A row that matches nobody but an erased person
 // is left out.
+//
+// # Trackers
+//
+// [ReadTracker] finds the sheets, and [PlanTracker] reads each row into a guest and her stays (tracker_rows.go). It then
+// decides who each host is (tracker_hosts.go), which room each stay has (tracker_rooms.go, tracker_sharers.go) and what
+// to ask. [Tracker.Apply] writes one [Plan] for each kind of record, with one undo (tracker_apply.go). Months are marked
+// as paid last, for all the tracker's bookings, so that importing again completes an import that was cut off.
 //
 // # Importing again
 //

@@ -44,7 +44,7 @@ func (t *Tracker) findBookings(v command.View) error {
 			continue
 		}
 		for _, g := range s.guests {
-			if err := s.addBookingsOf(v, g.id); err != nil {
+			if err := t.addBookingsOf(v, s, g.id); err != nil {
 				return err
 			}
 		}
@@ -54,7 +54,7 @@ func (t *Tracker) findBookings(v command.View) error {
 }
 
 // addBookingsOf includes those that were cancelled in Settle, so that the tracker does not bring them back.
-func (s *trackedStay) addBookingsOf(v command.View, guest core.ID) error {
+func (t *Tracker) addBookingsOf(v command.View, s *trackedStay, guest core.ID) error {
 	if guest.IsZero() {
 		return nil
 	}
@@ -67,7 +67,7 @@ func (s *trackedStay) addBookingsOf(v command.View, guest core.ID) error {
 		if command.UnlessMissing(err) != nil {
 			return err
 		}
-		if err != nil || b.Reason == core.ReasonAddedByMistake {
+		if err != nil || t.wasTakenBack(b) {
 			continue
 		}
 		neverAgreed := b.ConfirmedAt.IsZero() && b.ArrivedOn.IsZero() && b.StateAt(core.InstantOf(v.Now())).In(core.StateExpired, core.StateDraft)
@@ -76,6 +76,12 @@ func (s *trackedStay) addBookingsOf(v command.View, guest core.ID) error {
 		}
 	}
 	return nil
+}
+
+// wasTakenBack reports whether a booking was only an importing mistake. A finished stay does not keep that reason.
+func (t *Tracker) wasTakenBack(b *core.Booking) bool {
+	hasUndo := slices.ContainsFunc(b.Trail, func(s core.Step) bool { return t.memory.IsUndo(s.Ref) })
+	return b.Reason == core.ReasonAddedByMistake || hasUndo && bookings.NightsInUse(b, t.now()).Nights() <= 0
 }
 
 // chooseBooking takes the one that has most of the stay's nights.

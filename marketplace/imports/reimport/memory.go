@@ -166,6 +166,9 @@ func (m *Memory) KindOf(entry core.Ref) string {
 	return ""
 }
 
+// IsUndo reports whether the undoing of an import wrote an entry.
+func (m *Memory) IsUndo(entry core.Ref) bool { return m.runOf(entry).isUndo() }
+
 // runOf returns the transaction that wrote an entry, or nil if it was not an import or an undo.
 func (m *Memory) runOf(entry core.Ref) *run {
 	runs := m.runs[entry.Device]

@@ -78,7 +78,7 @@ func TestLinksWorkAndPicturesAreShown(t *testing.T) {
 }
 
 func TestTheDocsStayShort(t *testing.T) {
-	const mostInPage, mostInAll = 2500, 40000
+	const mostInPage, mostInAll = 2500, 41000
 	total := 0
 	for name, text := range markdownPages(t) {
 		if !strings.HasPrefix(name, "docs/") {

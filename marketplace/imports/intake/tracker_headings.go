@@ -70,21 +70,31 @@ var stayRules = []headingRule{
 	{"outcode", anyWord(`postcode`), anyWord(notTheStay + `|address`), anyValues},
 	{"payer", anyWord(`paid by|payer|funded by|funding|who pays|who is paying|who paying|paying|charged? to`), anyWord(`taxi|flights?|osce`), notAmounts},
 	{"rent_includes", onlyWords(`bills|inc|incl|included|includes`), nil, notAmounts},
-	{"rent", anyWord(`rent|rate|price|cost|charge|fee|pw|pcm|pn|pppw|weekly|monthly|nightly|gbp (?:per |a )?(?:week|month|night)|per (?:week|month|night)|how much|^gbp$`),
-		anyWord(strings.Replace(notTheStay, "trust|", "", 1) + `|` + monthWords + `|arrears|balance|owed|owing|outstanding|to date|so far|hours|cap|max|saving|market|average`), holdsAmounts},
+	{
+		"rent", anyWord(`rent|rate|price|cost|charge|fee|pw|pcm|pn|pppw|weekly|monthly|nightly|gbp (?:per |a )?(?:week|month|night)|per (?:week|month|night)|how much|^gbp$`),
+		anyWord(strings.Replace(notTheStay, "trust|", "", 1) + `|` + monthWords + `|arrears|balance|owed|owing|outstanding|to date|so far|hours|cap|max|saving|market|average`), holdsAmounts,
+	},
 	{"dates", onlyWords(dateWords + `|dates|period|from|to|until|in|out`), nil, holdsRanges},
-	{"from", regexp.MustCompile(`\b(from|in|since|first night)\b|\b(` + lodgingWords + `)\b.*\b(start(s|ed)?|arrival)\b|\bstart of stay\b`),
-		anyWord(notTheStay + `|uk|country|land\w*|fl[ey]\w*|post|role`), holdsDates},
-	{"to", anyWord(`to|until|out|ends?|ended|last night|leav(?:e|es|ing)|left|depart(?:s|ed|ure)?|vacat(?:e|es|ed|ing)`),
-		anyWord(notTheStay + `|annual|sent|come|chase|told|manila|home country`), holdsDates},
+	{
+		"from", regexp.MustCompile(`\b(from|in|since|first night)\b|\b(` + lodgingWords + `)\b.*\b(start(s|ed)?|arrival)\b|\bstart of stay\b`),
+		anyWord(notTheStay + `|uk|country|land\w*|fl[ey]\w*|post|role`), holdsDates,
+	},
+	{
+		"to", anyWord(`to|until|out|ends?|ended|last night|leav(?:e|es|ing)|left|depart(?:s|ed|ure)?|vacat(?:e|es|ed|ing)`),
+		anyWord(notTheStay + `|annual|sent|come|chase|told|manila|home country`), holdsDates,
+	},
 	{"nights", regexp.MustCompile(`^(no of |number of |total |no )?(nights|weeks)( booked| stayed)?$|^(length of stay|stay length|duration|how long)`), nil, holdsLengths},
 	{"room", onlyWords(`room|bedroom|which|host|name|no|number|used`), regexp.MustCompile(`^(host|name|no|number| )*$`), notAnswers},
 	{"place_type", onlyWords(lodgingWords + `|type|of|kind|or|hotel`), nil, namesOnlyKindsOfStay},
 	{"address", anyWord(`address`), anyWord(notTheStay + `|email|home|permanent|forwarding|name`), startsWithAddresses},
-	{"host", anyWord(`host|hosted by|homestay|provider|(?:staying|stayed|living|lives|lodging|lodges|placed|housed|matched) with|^with$`),
-		anyWord(notTheStay + `|email|phone|bank|dbs|id|ref|paid|found|status`), namesLodgings},
-	{"place", anyWord(`accommodation|housing|lodgings?|digs|staying|stayed|living|lives|housed|placed|sleeping|where|moved to|placement|location|address`),
-		anyWord(notTheStay + `|email|from|home|permanent|forwarding|status|working|based|trained`), namesLodgings},
+	{
+		"host", anyWord(`host|hosted by|homestay|provider|(?:staying|stayed|living|lives|lodging|lodges|placed|housed|matched) with|^with$`),
+		anyWord(notTheStay + `|email|phone|bank|dbs|id|ref|paid|found|status`), namesLodgings,
+	},
+	{
+		"place", anyWord(`accommodation|housing|lodgings?|digs|staying|stayed|living|lives|housed|placed|sleeping|where|moved to|placement|location|address`),
+		anyWord(notTheStay + `|email|from|home|permanent|forwarding|status|working|based|trained`), namesLodgings,
+	},
 	{"place", regexp.MustCompile(``), aboutOtherThings, readsLikePlaces},
 }
 
@@ -94,8 +104,10 @@ var guestRules = []headingRule{
 	{"named_buddy_phone", regexp.MustCompile(`\b(buddy|befriender)\b.*\b(phone|number|no|contact)\b`), nil, holdsPhones},
 	{"buddy", anyWord(`buddy|befriender|buddied`), anyWord(`email|phone|ward$|preference|wish|gender|notes?`), notDates},
 	{"named_mentor", onlyWords(`mentor|name`), regexp.MustCompile(`^name$`), notAnswers},
-	{"meeter", anyWord(`met|meets?|meeting|pick(?:ed|ing|s)? (?:them |her )?up|collect(?:ed|ion|ing)?|greet(?:ed|er)?|driver|airport run|lift`),
-		anyWord(`phone|time|date|taxi|licence|place|point`), holdsNames},
+	{
+		"meeter", anyWord(`met|meets?|meeting|pick(?:ed|ing|s)? (?:them |her )?up|collect(?:ed|ion|ing)?|greet(?:ed|er)?|driver|airport run|lift`),
+		anyWord(`phone|time|date|taxi|licence|place|point`), holdsNames,
+	},
 	{"name", onlyWords(`(?:staff|team) member|ien|ir|international|nurse|lodger|colleague|tenant|name`), regexp.MustCompile(`^name$`), holdsNames},
 }
 

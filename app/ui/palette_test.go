@@ -32,7 +32,7 @@ func TestPaletteOffersWhatThePersonMayDo(t *testing.T) {
 			"Offer help, Offer a room, Income and tax, Search on this page, Read this page, Help with this page"},
 		{"a lead", core.RoleLead, "Wave a flag, Home, Arrivals, Requests, Bookings, Rooms, " +
 			"Find a room, Our rooms, Add a room, Volunteers, People, Organisations, Safety, Directory, Rent owed, Reports, Nights, Progress, Beds needed, Speak up, " +
-			"Settings, This computer, Sharing, Rent cap, Arrival steps, Pack text, Scheme details, Offer help, Offer a room, Offer a room for a host or trust, Add an arrival, Reminders, Import arrivals, " +
+			"Settings, This computer, Sharing, Rent cap, Arrival steps, Pack text, Scheme details, Offer help, Offer a room, Offer a room for a host or trust, Add an arrival, Reminders, Import your tracker, Import arrivals, " +
 			"Find beds, Match a cohort, My volunteering, Volunteers to recruit, Mentoring for colleagues, Import rooms, Import stays, Import offers, " +
 			"Import directory entries, View help given by volunteers, Approvals, Stopped placements, Create arrival packs, " +
 			"Action plan, Search on this page, Read this page, Help with this page"},

@@ -70,6 +70,7 @@ type Agreement struct {
 	LeadPhone   string       // that was given then, for every member to read
 
 	Staying  bool         // the guest has moved in
+	CameOn   core.Date    // which is before Dates, if the stay was entered late
 	NumberAt core.Instant // when the guest's phone number changed, for someone without Settle
 	NameAt   core.Instant // the same for their name
 

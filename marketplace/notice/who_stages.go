@@ -43,6 +43,7 @@ func (d *Desk) stageBooking(g *Agreement, b *BookingRow) {
 	verdict := VerdictOf(state, facts)
 	g.Stage, g.Cause = stageOf[verdict.Kind], verdict.Cause
 	g.Staying = state == core.StateArrived && b.Dates.To > d.Today
+	g.CameOn = b.ArrivedOn
 	if verdict.IsEnding() {
 		others := d.withSameHost(b)
 		g.Replaced = slices.ContainsFunc(others, func(n GuestsBooking) bool { return n.follows(b) && d.isUnderWay(&n) })

@@ -476,7 +476,7 @@ var kinds = map[core.TaskKind]Kind{
 	StepClaim:              {urgency: unlisted, Topic: TopicMyRooms, Button: "View room"},
 	StepOffer:              {urgency: unlisted, Topic: TopicHelp, Button: "Offer help"},
 	StepScheme:             {urgency: unlisted, Topic: TopicCap, Button: "Enter scheme details"},
-	StepStays:              {urgency: unlisted, Topic: TopicMyRooms, Button: "Import stays"},
+	StepStays:              {urgency: unlisted, Topic: TopicMyRooms, Button: "Import tracker"},
 	StepBackup:             {urgency: unlisted, Topic: TopicBackups, Button: "Go to backups"},
 	StepFolder:             {urgency: unlisted, Topic: TopicComputer, Button: "Use a shared folder"},
 	StepAlwaysOn:           {urgency: unlisted, Topic: TopicComputer, Button: "View the steps"},

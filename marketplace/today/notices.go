@@ -59,6 +59,9 @@ func (r *reader) startsTonight(n *notice.Notice) bool {
 	if night > n.Dates.From && n.Lands.Date() == night { // a landing after midnight belongs to the night before
 		night = guests.NightOf(n.Lands)
 	}
+	if !n.CameOn.IsZero() && n.CameOn < n.Dates.From {
+		night = n.CameOn
+	}
 	return isOn && !n.LeftEarly && !n.Room.IsZero() && guests.NightOf(r.now) <= night && night <= r.today
 }
 

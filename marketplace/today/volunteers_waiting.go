@@ -90,12 +90,17 @@ func (r *reader) askIfTheyMet(j *arrivals.Journey, h arrivals.WantedHelp) {
 
 // findNamedHelpers asks for the next step towards matching each buddy or mentor whom a lead has named.
 func (r *reader) findNamedHelpers() {
+	toAdd := map[string]bool{}
 	for _, h := range r.rows.Named {
 		t := task{kind: taskAddVolunteer, about: h.Guest}
 		switch {
 		case h.IsDoubtful():
 			t.kind = taskReplaceVolunteer
-		case !h.Member.IsZero() && !slices.Contains(r.affairs.Orgs, h.Org): // the guest's own leads do the rest
+		case h.FromTracker, toAdd[h.Words()]:
+			continue
+		case h.Member.IsZero():
+			toAdd[h.Words()] = true // once, however many guests they help
+		case !slices.Contains(r.affairs.Orgs, h.Org): // the guest's own leads do the rest
 			continue
 		}
 		r.add(t, func() (w text) {

@@ -41,7 +41,7 @@ func TestALeadAddsARoomOrOffersHelpFromHome(t *testing.T) {
 func TestTheGreenButtonIsTheNextStepOfSettingUp(t *testing.T) {
 	s := smallscheme.New(t)
 	w := open(s, s.Join("Tom Price", "RA2", core.RoleLead))
-	steps := []string{"Enter scheme details", "Add a host and room", "Add an arrival"}
+	steps := []string{"Import tracker", "Enter scheme details", "Add a host and room", "Add an arrival"}
 	for i, want := range append(steps, "Find a room") {
 		var green []string
 		for _, b := range uitest.All[*xwidget.Button](w.Page()) {

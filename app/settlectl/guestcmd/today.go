@@ -88,7 +88,7 @@ var firstStepLines = map[core.TaskKind]string{
 	today.StepClaim:    cli.ShellLine("listing claim --help"),
 	today.StepOffer:    cli.ShellLine("offering --help"),
 	today.StepScheme:   cli.ShellLine("words out_of_hours --set TEXT"),
-	today.StepStays:    cli.ShellLine("import stays FILE"),
+	today.StepStays:    cli.ShellLine("import tracker FILE"),
 	today.StepBackup:   cli.ShellLine("backup --folder FOLDER"),
 	today.StepFolder:   cli.ShellLine("folder use PATH"),
 	today.StepAlwaysOn: cli.ShellLine("node --help"),

@@ -19,6 +19,7 @@ type Helper struct {
 	Org         string // the guest's
 	Kind        core.OfferKind
 	Name, Phone string
+	FromTracker bool // they were already helping when the guest was imported
 
 	Member    core.ID // zero until they are added
 	Clearance command.Clearance
@@ -56,6 +57,7 @@ func HelpersOf(v command.View, guest core.ID) (all []Helper, _ error) {
 	personal := guests.PersonalOf(opened)
 	for _, kind := range arrivals.NamedKinds {
 		h := Helper{Guest: guest, Org: a.Facts.Org, Kind: kind}
+		h.FromTracker = !arrivals.InheritedOn(a, arrivals.FirstDays{}).IsZero()
 		if h.Name, h.Phone = personal.Helper(kind); h.Name == "" {
 			continue
 		}

@@ -109,6 +109,7 @@ type ImportedJourney struct {
 	Answers guests.Answers
 	Start   core.Date // the first working day
 	OwnHome bool      // only for a new record, so that an old list cannot undo a lead's plans
+	MovedOn core.Date // to a home of their own, after their last stay; likewise only for a new record
 	InUK    bool      // see [core.Arrival.InUK]
 	Abroad  bool      // undoes InUK
 	Own     guests.OwnColumns

@@ -203,6 +203,9 @@ func withJourney(v command.View, j *arrivals.ImportedJourney, id core.ID, drafts
 		if j.OwnHome && isNew {
 			commands = append(commands, arrivals.RecordOwnHome{Arrival: a.ID})
 		}
+		if !j.MovedOn.IsZero() && isNew {
+			commands = append(commands, arrivals.PlanNextHome{Arrival: a.ID, Home: core.NextHome{State: core.HomeFound, From: j.MovedOn}})
+		}
 	}
 	more, err := command.Batch{Commands: commands}.Decide(importedView{v, &a})
 	return append(drafts, more...), err

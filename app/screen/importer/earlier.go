@@ -11,7 +11,9 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/plural"
+	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/imports/intake"
+	"settle.example/settle/marketplace/imports/reimport"
 )
 
 // loadEarlier finds the imports of this kind that can be undone.
@@ -28,16 +30,27 @@ func (s *screen) loadEarlier() {
 func (s *screen) earlierCard() fyne.CanvasObject {
 	rows := xwidget.VBox(look.Space8)
 	for _, l := range s.earlier {
-		text := filepath.Base(l.File) + ", " + plural.Count(l.Rows, "row", "rows")
-		if len(l.Retry) > 0 {
-			text += " (partly undone)"
-		}
 		withdraw := xwidget.NewButton(xwidget.Quiet, "Withdraw requests", func() { s.withdraw(l) })
 		withdraw.Hidden = l.What != intake.Arrivals.Record
-		rows.Add(xwidget.Row(look.Space16, xwidget.Grow(xwidget.NewText(xwidget.Body, text)), withdraw,
+		rows.Add(xwidget.Row(look.Space16, xwidget.Grow(xwidget.NewText(xwidget.Body, importName(l))), withdraw,
 			xwidget.NewButton(xwidget.Secondary, "Undo import", func() { s.undo(l) })))
 	}
 	return xwidget.NewTitledCard("Recent imports on this computer, newest first", rows)
+}
+
+// importName tells apart the imports of one file.
+func importName(l intake.Last) string {
+	name := filepath.Base(l.File) + ", " + plural.Of(l.Rows, "row")
+	if l.What == reimport.Tracker {
+		name = filepath.Base(l.File) + ", " + plural.Of(l.Rows, "record")
+	}
+	if !l.At.IsZero() {
+		name += ", " + core.DateOf(l.At).Long()
+	}
+	if len(l.Retry) > 0 {
+		name += " (partly undone)"
+	}
+	return name
 }
 
 func (s *screen) withdraw(l intake.Last) {
@@ -57,9 +70,13 @@ func (s *screen) withdraw(l intake.Last) {
 }
 
 func askToUndo(desk ui.Desk, last intake.Last, undo func()) {
+	name, kept := filepath.Base(last.File), "Records that someone has used or changed since the import will be kept."
+	if last.What == reimport.Tracker {
+		name += " (" + plural.Of(last.Rows, "record") + ")"
+		kept += " So will any changes that it made to earlier bookings."
+	}
 	desk.Ask(ui.Question{
-		Title: "Undo this import?", Body: "This will undo the import of " + filepath.Base(last.File) + " on every computer. " +
-			"Records that someone has used or changed since the import will be kept.",
+		Title: "Undo this import?", Body: "This will undo the import of " + name + " on every computer. " + kept,
 		Verb: "Undo import", Keep: "Keep import", Destructive: true,
 	}, undo)
 }

@@ -55,7 +55,7 @@ func (s *trackerScreen) show() {
 		view := xwidget.NewButton(xwidget.Primary, "View arrivals", func() { s.desk.Go(ui.To(ui.PageArrivals)) })
 		s.put(trackerTitle, filepath.Base(s.file.Name), []fyne.CanvasObject{view}, s.resultBanner(), s.refusedCard(), s.notesCard(), s.sourceCard())
 	default:
-		s.put("Is this right?", filepath.Base(s.file.Name)+" has "+s.plan.Counts().String()+". Nothing has been saved yet", s.importButton(),
+		s.put("Is this right?", "Settle will import "+s.plan.Counts().String()+". Nothing has been saved yet", s.importButton(),
 			s.problemBanner(), s.questionsCard(), s.refusedCard(), s.changesCard(), s.staysCard(), s.hostsCard(), s.notesCard(),
 			s.columnsCard(), s.sourceCard())
 	}
@@ -110,11 +110,7 @@ func (s *trackerScreen) sourceCard() fyne.CanvasObject {
 
 func (s *trackerScreen) earlierCard() fyne.CanvasObject {
 	return messageCard("Recent imports on this computer, newest first", s.earlier, func(l intake.Last) fyne.CanvasObject {
-		text := filepath.Base(l.File)
-		if len(l.Retry) > 0 {
-			text += " (partly undone)"
-		}
-		return xwidget.Row(look.Space16, xwidget.Grow(xwidget.NewText(xwidget.Body, text)),
+		return xwidget.Row(look.Space16, xwidget.Grow(xwidget.NewText(xwidget.Body, importName(l))),
 			xwidget.NewButton(xwidget.Secondary, "Undo import", func() { s.undo(l) }))
 	})
 }
@@ -276,10 +272,14 @@ func (s *trackerScreen) hostsCard() fyne.CanvasObject {
 		return xwidget.Column[int]{Title: title, Flex: flex, Cell: func(i int) xwidget.Cell { return xwidget.Cell{Text: text(hosts[i]), Bold: title == "Host"} }}
 	}
 	isKnown := !slices.ContainsFunc(s.plan.Unanswered(), func(q intake.TrackerQuestion) bool { return q.Field == intake.AskPaidUntil })
+	unpaid := "Unpaid rent, up to today"
+	if slices.ContainsFunc(hosts, func(h intake.HostPreview) bool { return !h.IsNew }) {
+		unpaid = "Unpaid rent for new stays"
+	}
 	grid := xwidget.NewGrid([]xwidget.Column[int]{
 		column("Host", 1.2, func(h intake.HostPreview) string { return h.Name }),
 		column("Address", 2.4, func(h intake.HostPreview) string { return h.Address }),
-		column("Unpaid rent, up to today", 1.3, func(h intake.HostPreview) string {
+		column(unpaid, 1.3, func(h intake.HostPreview) string {
 			if !isKnown {
 				return "Choose the month first"
 			}

@@ -28,7 +28,7 @@ func answerAboutTracker(t *testing.T, desk *uitest.Desk) {
 	t.Helper()
 	answer(t, desk, "Has your trust checked these hosts?", "yes")
 	answer(t, desk, "Who usually pays for a guest’s room?", "trust")
-	answer(t, desk, "Which month have hosts been paid for, in full?", "none")
+	answer(t, desk, "What is the last month that hosts were paid for in full?", "none")
 }
 
 func TestATrackerIsCheckedImportedAndUndone(t *testing.T) {

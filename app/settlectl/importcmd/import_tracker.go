@@ -226,7 +226,7 @@ func printTracker(p *cli.Paper, t *intake.Tracker, counts intake.TrackerCounts, 
 	}
 	cli.Table(p, "GUEST|PLACE|FROM|UNTIL|COST|BUDDY|STATUS", stays)
 	p.Printf("\n")
-	cli.Table(p, "HOST|ADDRESS|UNPAID SO FAR|STATUS", hosts)
+	cli.Table(p, "HOST|ADDRESS|UNPAID FOR NEW STAYS|STATUS", hosts)
 	p.Printf("\n")
 	cli.Table(p, "COLUMN|USED AS", columns)
 	p.Printf("\nThis would import %s.\n", counts)

@@ -312,6 +312,12 @@ func (c *Change) journey(v command.View, d *core.Draft) error {
 		c.add("Their %s is now %s.", strings.ToLower(f.Role.Label()), m.Label())
 	case *core.AnswersGiven:
 		c.add("This person has new questionnaire answers.")
+	case *core.ArrivalStep:
+		for _, seal := range d.Private.Seal {
+			for _, cell := range guests.OwnColumnsIn(seal.Fields) {
+				c.add("“%s” is now “%s”.", cell.Heading, spreadsheet.Short(cell.Text))
+			}
+		}
 	case *core.StepTicked:
 		switch {
 		case f.Step == arrivals.StepFromTracker:

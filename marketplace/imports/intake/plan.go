@@ -42,6 +42,7 @@ type Plan struct {
 
 	Cautions  []string // for the top of the preview: what Settle would not guess, and what packs will lack
 	Asks      []string // the fields of [Answers.All] whose answers matter to this list
+	replacing []string // the guests whom [AskReplace] is about
 	Questions []Question
 	Hosts     *Plan // see [PlanRoomsAndHosts]; nil if there are none to add or correct
 

@@ -24,6 +24,7 @@ func (l *stayList) offer(r *stayRow, was string, id core.ID) bool {
 		verb = "cancels"
 	}
 	l.plan.ask(AskReplace)
+	l.plan.replacing = append(l.plan.replacing, r.fullName())
 	switch r.read.all[AskReplace] {
 	case "":
 		l.plan.caution("Choose whether line %d (“%s”) %s the %s, which you imported earlier.", r.row.Line, spreadsheet.Short(r.fullName()), verb, was)

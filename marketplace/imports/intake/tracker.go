@@ -232,9 +232,14 @@ func (t *Tracker) Refusals() []TrackerLine {
 		}
 	}
 	for _, s := range t.stays {
-		if s.refusal != "" && s.refusal != noGuest {
-			all = append(all, s.line(s.guestNames(), s.refusal))
+		if s.refusal == "" || s.refusal == noGuest {
+			continue
 		}
+		why := s.refusal
+		if s.guests[0].isNew {
+			why += " The guest is imported without this stay."
+		}
+		all = append(all, s.line(s.guestNames(), why))
 	}
 	slices.SortStableFunc(all, func(a, b TrackerLine) int { return cmp.Or(strings.Compare(a.Sheet, b.Sheet), a.Line-b.Line) })
 	return slices.Compact(all)

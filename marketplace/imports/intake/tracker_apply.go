@@ -246,7 +246,7 @@ func (r *trackerRun) savePayments(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	last.Defaults = r.defaults
+	last.At, last.Defaults = r.answers.Today, r.defaults
 	if r.written > before {
 		last.Paid, last.PaidTrusts = last.Runs[len(last.Runs)-1:], r.trusts()
 	}

@@ -29,7 +29,8 @@ type trackedGuest struct {
 	sharesRow, isSecond bool // with a partner, whose contact details the row may have
 	isWithdrawn         bool
 	hasOwnHome          bool
-	saysLeft            bool
+	saysLeft            bool // her room
+	saysLeftTrust       bool
 
 	stays []*trackedStay // in order, as the tracker has them
 	own   guests.OwnColumns
@@ -242,7 +243,7 @@ func (g *trackedGuest) addRow(r *stayReader, stays []*trackedStay) {
 		g.landing = r.landing
 		g.rows[0], g.rows[len(g.rows)-1] = r.origin, g.rows[0] // the first row gives her journey
 	}
-	g.saysLeft = saysLeft.MatchString(r.status)
+	g.saysLeft, g.saysLeftTrust = saysLeft.MatchString(r.status), saysLeftTrust.MatchString(r.status)
 
 	for _, s := range stays {
 		if s.kind == inOwnHome {
@@ -354,6 +355,11 @@ func (g *trackedGuest) hasLeft(today core.Date) bool {
 	}
 	hasMovedOn := g.saysLeft || g.hasOwnHome || last.nights.To+sameFlight < today
 	return last.nights.To <= today && hasMovedOn && last == g.stays[len(g.stays)-1]
+}
+
+// needsNoSupport closes her record. Someone who has only left her room still gets the calls of her first year.
+func (g *trackedGuest) needsNoSupport(today core.Date) bool {
+	return g.hasLeft(today) && (g.saysLeftTrust || g.firstDay()+guests.JourneyLasts <= today)
 }
 
 // nightsNeeded is zero if the tracker does not say. A hotel is a stopgap, so its guest still needs a room.
@@ -481,10 +487,14 @@ func (t *Tracker) fillGuestRow(row *Row, m Mapping) {
 // completeArrival adds what only a tracker knows to a row's command.
 func (t *Tracker) completeArrival(g *trackedGuest, c *imports.ImportArrival) {
 	c.Facts.Nights = g.nightsNeeded(t.today)
-	c.HasLeft = g.hasLeft(t.today)
+	c.HasLeft = g.needsNoSupport(t.today)
 	c.Journey = cmp.Or(c.Journey, &arrivals.ImportedJourney{})
 	c.Journey.Own = g.own
-	c.Journey.OwnHome = g.hasOwnHome && len(g.stays) == 0
+	hasHome := g.hasOwnHome || g.saysLeft && g.hasLeft(t.today)
+	c.Journey.OwnHome = hasHome && len(g.stays) == 0 && !c.HasLeft
+	if last := g.lastStay(); last != nil && hasHome && g.hasLeft(t.today) && !c.HasLeft {
+		c.Journey.MovedOn = last.nights.To
+	}
 	c.Journey.BeforeSettle = true
 
 	// Her name will not be kept, so only a key can recognise her in the next import.

@@ -221,6 +221,8 @@ func (t *Tracker) statusOf(s *trackedStay) string {
 		return "Already in Settle"
 	case s.nights.To <= t.today:
 		return "Finished"
+	case s.isOpenEnded:
+		return "End date guessed"
 	case s.nights.From < t.today:
 		return "Staying"
 	case t.isOnlyRequested(s):

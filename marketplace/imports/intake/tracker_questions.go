@@ -110,6 +110,7 @@ func (t *Tracker) askAsPlanned(p *Plan) {
 		t.ask(TrackerQuestion{
 			Field:   AskReplace,
 			Text:    "Some stays have changed since you imported them. Change them in Settle too?",
+			Hint:    someOf(p.replacing) + ". Undoing the import will not reverse this.",
 			Choices: yesOrNo("Yes, use the tracker", "No, keep Settle’s"),
 		})
 	}

@@ -140,7 +140,7 @@ func (t *Tracker) askPaidUntil(stays []*trackedStay) {
 
 	q := TrackerQuestion{
 		Field:    AskPaidUntil,
-		Text:     "Which month have hosts been paid for, in full?",
+		Text:     "What is the last month that hosts were paid for in full?",
 		Hint:     "Settle will not ask your finance team to pay for that month or earlier ones.",
 		IsNeeded: true,
 	}

@@ -109,8 +109,9 @@ func (r *stayReader) stays() []*trackedStay {
 var (
 	saysLeft = regexp.MustCompile(`^(finished|ended|left|leaver|departed|past|complete|completed|closed|(moved|checked) (out|on))\b|` +
 		`^(in )?own (acc\w*|home|flat|place)|^private rent`)
-	saysNotYet   = regexp.MustCompile(`^(to come|due|expected|not (yet )?(arrived|landed)|awaiting|pending|delayed|deferred|postponed|on hold)\b`)
-	saysUnagreed = regexp.MustCompile(`\b(provisional|pencill?ed|tentative|unconfirmed|to confirm|(awaiting|waiting for|asked|chasing) (the )?host|` +
+	saysLeftTrust = regexp.MustCompile(`^(leaver|closed)\b|^left (the )?(trust|nhs|uk|job|post|employment)\b`)
+	saysNotYet    = regexp.MustCompile(`^(to come|due|expected|not (yet )?(arrived|landed)|awaiting|pending|delayed|deferred|postponed|on hold)\b`)
+	saysUnagreed  = regexp.MustCompile(`\b(provisional|pencill?ed|tentative|unconfirmed|to confirm|(awaiting|waiting for|asked|chasing) (the )?host|` +
 		`host (tb[acd]|asked|not confirmed))\b`)
 )
 

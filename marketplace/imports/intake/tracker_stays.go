@@ -259,6 +259,10 @@ func (t *Tracker) planStay(l *stayList, step *trackerStep, s *trackedStay, r *st
 	if r.Stay.Nights.Nights() <= 0 || s.booking != nil && !t.mayFollow(s, r) {
 		return nil
 	}
+	if b := s.booking; b != nil && l.changedByHand(b) && b.WholeStay().To != s.nights.To {
+		t.remark(s.origin, "This stay was changed in Settle, and still ends on “"+b.WholeStay().To.Long()+"”. If the tracker is right, change the booking.")
+		return nil
+	}
 	if isKnown {
 		l.correctBooking(r)
 		if err := l.correctRoom(r); err != nil {

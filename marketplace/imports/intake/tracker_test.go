@@ -17,6 +17,7 @@ import (
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/marketplace/sqlite/storetest"
+	"settle.example/settle/marketplace/today"
 )
 
 // scheme is a new system on 10 April 2037, whose founder keeps a tracker.
@@ -98,6 +99,18 @@ func (s *scheme) month(number time.Month) *payment.Month {
 
 // toPay returns what finance would be asked to pay for a month.
 func (s *scheme) toPay(number time.Month) core.Pence { return s.month(number).Balances().Total().ToPay }
+
+// tasks returns the kinds of Home's tasks about guests, hosts and rent.
+func (s *scheme) tasks() []string {
+	var kinds []string
+	for _, task := range storetest.Must(s.store.Today(s.Context())).Tasks {
+		if isYearly := strings.HasPrefix(string(task.Kind), "review_"); !isYearly {
+			kinds = append(kinds, string(task.Kind))
+		}
+	}
+	slices.Sort(kinds)
+	return kinds
+}
 
 func said(plan *intake.Tracker) string {
 	var lines []string
@@ -240,6 +253,50 @@ func TestImportingATrackerAgainKeepsWhatWasChangedInSettle(t *testing.T) {
 	s.imports(edited, "replace=yes")
 	expect.Equal(t, s.guest("Ada Obi").Own.Text("Ward"), "Fir")
 	expect.Equal(t, s.stays(), []string{strings.Replace(trackedStay, "05-01", "05-15", 1)})
+}
+
+func TestOnlyALeaversRecordIsClosed(t *testing.T) {
+	s := newScheme(t)
+	s.imports("Name,Landed,Host,Until,Rent pw,Status\n" +
+		"Ada Obi,01/02/2037,Nora Field,01/04/2037,98,Moved out\n" +
+		"Bea Ray,01/02/2037,Omar Khan,01/03/2037,98,Left the trust\n" +
+		"Cal Day,01/02/2036,Pia Wood,01/03/2036,98,Moved out\n")
+	var closed []bool
+	for _, name := range []string{"Ada Obi", "Bea Ray", "Cal Day"} {
+		closed = append(closed, s.guest(name).Closed)
+	}
+	expect.Equal(t, closed, []bool{false, true, true})
+	expect.Equal(t, s.toPay(time.March), 434_00)
+	expect.Len(t, s.month(time.March).Checks(), 0)
+	expect.Equal(t, slices.Compact(s.tasks()), []string{"before_settle", "complete_room", "rent_not_sent"})
+}
+
+func TestHomeAsksLittleAfterATracker(t *testing.T) {
+	s := newScheme(t)
+	s.imports("Name,Landed,Host,Host phone,Until,Rent pw,Buddy\n" +
+		"Ada Obi,01/02/2037,Nora Field,07700 900101,01/08/2037,98,Jo Hill\n" +
+		"Bea Ray,01/07/2037,,,,,Jo Hill\n" +
+		"Cal Day,02/07/2037,,,,,Jo Hill\n")
+	expect.Equal(t, s.tasks(), []string{"add_volunteer", "before_settle", "date_safety", "enter_address", "rent_not_sent"})
+
+	ada := s.guest("Ada Obi").Booking
+	longer := core.Range{From: s.today(), To: core.NewDate(2037, time.August, 9)}
+	storetest.Do(t, s.store, bookings.ProposeChange{Booking: ada, Side: core.SideGuest, Dates: longer})
+	expect.Contains(t, storetest.TaskText(t, s.store, today.Query{}), "to ask about changing Ada Obi’s stay")
+}
+
+func TestATrackerSaysWhatAnotherImportChanges(t *testing.T) {
+	s := newScheme(t)
+	s.imports(plainHeadings + adaWithNora)
+	ada := s.guest("Ada Obi").Booking
+	shorter := core.Range{From: s.today(), To: core.NewDate(2037, time.April, 20)}
+	storetest.Do(t, s.store, bookings.ProposeChange{Booking: ada, Side: core.SideGuest, Dates: shorter})
+	storetest.Do(t, s.store, bookings.AnswerChange{Booking: ada, Agree: true})
+
+	plan := s.plan(plainHeadings + strings.Replace(adaWithNora, "Elm", "Fir", 1))
+	expect.Len(t, plan.Refusals(), 0)
+	expect.Contains(t, said(plan), "was changed in Settle, and still ends on “20 April 2037”")
+	expect.Equal(t, fmt.Sprint(plan.Changes), "[Ada Obi – “Ward” is now “Fir”.]")
 }
 
 func TestOneUndoReversesATracker(t *testing.T) {

@@ -7,6 +7,7 @@ import (
 	"encoding/json"
 	"path/filepath"
 	"slices"
+	"time"
 
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
@@ -30,6 +31,8 @@ type Last struct {
 	Unchanged shortIDs    `json:"unchanged,omitempty"` // the records that it lists and did not change
 	Retry     [][2]uint64 `json:"retry,omitempty"`     // the transactions of which an undo has kept records
 	Kept      shortIDs    `json:"kept,omitempty"`      // those records
+
+	At time.Time `json:"at,omitzero"` // only known for a tracker
 
 	Paid       [][2]uint64 `json:"paid,omitempty"` // the transactions in which a tracker marked months as paid
 	PaidTrusts []string    `json:"paid_trusts,omitempty"`

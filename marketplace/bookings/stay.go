@@ -267,7 +267,7 @@ func (c NoteStay) DecideWithoutTerms(v command.View) ([]core.Draft, error) {
 
 // Undo implements [command.Undoable].
 func (c NoteStay) Undo(r command.Receipt) (command.Command, bool) {
-	return MarkLeft{Booking: r.Began[0], On: c.Nights.From}, true
+	return undoNotedStay{MarkLeft{Booking: r.Began[0], On: c.Nights.From}, r.Refs}, true
 }
 
 // split divides a request's dates into past nights, which can only be noted, and nights to request.

@@ -201,3 +201,46 @@ func (p *party) takeOverImported(v command.View, nights core.Range) ([]core.Draf
 	}
 	return drafts, nil
 }
+
+// undoNotedStay also gives an imported stay back the nights that the booking took over.
+type undoNotedStay struct {
+	end     MarkLeft
+	written []core.Ref
+}
+
+// Decide implements [command.Command].
+func (c undoNotedStay) Decide(v command.View) ([]core.Draft, error) {
+	drafts, err := c.end.Decide(v)
+	if err != nil {
+		return nil, err
+	}
+	all, err := v.Statements(core.StayImported{}.Kind())
+	if err != nil {
+		return nil, err
+	}
+
+	var own, others []command.Statement
+	for _, s := range all {
+		if slices.Contains(c.written, s.Ref) {
+			own = append(own, s)
+		} else {
+			others = append(others, s)
+		}
+	}
+	for _, was := range ImportedStays(others) {
+		stay := was.Fact.(*core.StayImported)
+		isShortened := func(s command.Statement) bool {
+			f, ok := s.Fact.(*core.StayImported)
+			return ok && f.Stay == stay.Stay && s.Clock > was.Clock
+		}
+		if !slices.ContainsFunc(own, isShortened) {
+			continue
+		}
+		opened, err := v.Opened(was.Ref)
+		if err != nil {
+			return nil, err
+		}
+		drafts = append(drafts, ImportedStayDraft(stay, opened[core.FieldReference]))
+	}
+	return drafts, nil
+}

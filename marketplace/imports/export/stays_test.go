@@ -61,7 +61,7 @@ func TestARecentGuestCanBeErased(t *testing.T) {
 	ref := must(assets.Builtin())
 	expect.Contains(t, fmt.Sprint(must(held.Read(t.Context(), s.Store, ref, stay.Persons[0])).Sections), "£63.00")
 	expect.Contains(t, fmt.Sprint(must(held.ReadMember(t.Context(), s.Store, ref, stay.HostID)).Sections), "£63.00")
-	_, err := s.Do(t.Context(), bookings.NoteStay{Room: stay.Room, Arrivals: stay.Persons, Nights: stay.Paid})
+	_, err := s.Do(t.Context(), bookings.NoteStay{Room: stay.Room, Arrivals: stay.Persons, Nights: core.Range{From: stay.Paid.From + 1, To: stay.Paid.To - 1}})
 	expect.Contains(t, core.Sentence(err), "already been imported")
 	s.do(amend.EraseSubject{Subject: stay.Persons[0]})
 	s.load(intake.Stays, "a.csv", list+"Ada Osei,Omar Hale,GU1,2037-04-08,2037-04-15,63")
@@ -69,6 +69,24 @@ func TestARecentGuestCanBeErased(t *testing.T) {
 		expect.Equal(t, stay.Guest, "")
 	}
 	expect.Equal(t, s.total().Nights, 14)
+}
+
+func TestAPastStayTakesOverImportedNightsUntilItIsUndone(t *testing.T) {
+	for _, taken := range []core.Date{3, 7} {
+		s := withRooms(t, march)
+		s.now = march.AddDate(0, 2, 0)
+		s.load(intake.Stays, "a.csv", stayHeadings+"Ada Osei,Nora Field,GU2,2037-04-01,2037-04-08,63\n")
+		stay := must(s.Stays(t.Context(), nights.Filter{}))[0]
+
+		note := bookings.NoteStay{Room: stay.Room, Arrivals: stay.Persons, Nights: core.Range{From: stay.Paid.To - taken, To: stay.Paid.To}}
+		receipt := must(s.Do(t.Context(), note))
+		expect.Len(t, s.bookings(), 1)
+		expect.Equal(t, s.total().Nights, 7, "taken over")
+
+		undo, _ := note.Undo(receipt)
+		s.do(undo)
+		expect.Equal(t, s.total().Nights, 7, "given back")
+	}
 }
 
 func TestACurrentStayIsOneBooking(t *testing.T) {

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"regexp"
 	"slices"
+	"strings"
 
 	"settle.example/settle/internal/written"
 	"settle.example/settle/marketplace/bookings"
@@ -20,6 +21,7 @@ var (
 
 func payerIn(cell string) core.Payer {
 	switch said := written.Fold(cell); {
+	case strings.Contains(cell, "?"): // the lead is not sure
 	case namesTrust.MatchString(said):
 		return core.PayerTrust
 	case namesGuest.MatchString(said):

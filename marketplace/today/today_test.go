@@ -181,7 +181,7 @@ func TestFirstStepsFollowRolesAndProgress(t *testing.T) {
 		"founder": {
 			core.RoleCoordinator | core.RoleHost,
 			today.Setup{NoPayer: true},
-			"[enter_scheme_details import_rooms import_arrivals import_stays view_rent_cap invite_colleagues]",
+			"[import_stays enter_scheme_details import_rooms import_arrivals view_rent_cap invite_colleagues]",
 		},
 		"working alone":  {core.RoleCoordinator, today.Setup{Rooms: true, Arrivals: true, Bookings: true}, "[make_backup invite_colleagues]"},
 		"registrar":      {core.RoleRegistrar, today.Setup{}, "[use_shared_folder set_up_always_on invite_colleagues]"},
@@ -270,7 +270,7 @@ func TestAskingHostsKeepsTheLandingInSight(t *testing.T) {
 func TestGetStartedNamesOnlyWhatIsMissing(t *testing.T) {
 	for _, c := range [][2]bool{{true, true}, {true, false}, {false, true}} {
 		l := newLead(t)
-		l.rows.Setup.NoPayer, l.rows.Setup.NoOutOfHours = c[0], c[1]
+		l.rows.Setup = today.Setup{Rooms: true, NoPayer: c[0], NoOutOfHours: c[1]}
 		said := l.agenda(today.Query{Summary: true}).FirstSteps[0].Detail
 		expect.Equal(t, [2]bool{strings.Contains(said, "who pays"), strings.Contains(said, "out-of-hours")}, c)
 	}

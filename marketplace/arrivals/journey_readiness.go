@@ -161,6 +161,9 @@ func (j *Journey) withSafetyDates(bed Provided, now core.Instant) Provided {
 // NoSafetyDates is the note on a bed whose room has no safety check dates.
 const NoSafetyDates = "Safety dates"
 
+// NoneRecorded labels a bed or pickup that nobody arranged in Settle, once the guest has landed.
+const NoneRecorded = "None recorded"
+
 func (j *Journey) pickupProvided(gaps []command.Gap, now core.Instant) Provided {
 	switch {
 	case len(gaps) > 0:
@@ -174,7 +177,7 @@ func (j *Journey) pickupProvided(gaps []command.Gap, now core.Instant) Provided 
 	case j.InUK:
 		return providedNotNeeded
 	case core.LandedBy(j.Lands) < now:
-		return Provided{ProvisionNotNeeded, "None recorded", ""}
+		return Provided{ProvisionNotNeeded, NoneRecorded, ""}
 	case j.paired("pickup", core.PairingAsked) != nil:
 		return providedAsked
 	case j.LacksAirport():

@@ -60,15 +60,16 @@ func (s *screen) needColumn(title string, width float32, want arrivals.Want, ope
 
 // needCell gives a name in place of a status. Anything to check goes under it.
 func (s *screen) needCell(p *roster.Person, want arrivals.Want) xwidget.Cell {
-	need := s.travel.corrected(p, want, p.Ready[want])
-	name := p.Private.Names[want]
-	if want == arrivals.WantBuddy && name != "" && p.Providers.Buddy.IsZero() { // a lead has only written her down
-		need = arrivals.Provided{State: arrivals.ProvisionToCheck, Label: "Named"}
-	}
-	if name == "" || need.State == arrivals.ProvisionMissing {
+	name, need := s.helper(p, want)
+	if name == "" {
 		return statusCell(want, need)
 	}
 	return xwidget.Cell{Text: name, Warning: warningOf(need)}
+}
+
+// helper is [roster.Person.Helper] after checking their pack.
+func (s *screen) helper(p *roster.Person, want arrivals.Want) (name string, need arrivals.Provided) {
+	return p.Helper(want, s.travel.corrected(p, want, p.Ready[want]))
 }
 
 // warningOf is empty for a need that is settled.

@@ -157,8 +157,16 @@ func TestSavedListsAndWardSheetsHaveNoNamesOrNotes(t *testing.T) {
 	expect.Lacks(t, expect.PDFPages(t, string(pdf))[0], "£")
 }
 
-func TestABuddyWhoIsOnlyWrittenDownIsNamedButNotConfirmed(t *testing.T) {
+func TestABuddyWhoIsOnlyWrittenDownIsNamedWithoutAWarning(t *testing.T) {
 	w := &welcomed{Scheme: smallscheme.New(t)}
 	w.Do(w.Founder, arrivals.EditPersonal{Arrival: w.Guest("Maria", 9), Edit: func(p *core.Personal) { p.Buddy = "Liza Cruz" }})
-	expect.Equal(t, grid(w.open(w.Founder)).Cells(0)[buddyColumn], xwidget.Cell{Text: "Liza Cruz", Warning: "Named"})
+	expect.Equal(t, grid(w.open(w.Founder)).Cells(0)[buddyColumn], xwidget.Cell{Text: "Liza Cruz"})
+}
+
+func TestWhoMetAGuestIsShownOnceTheyHaveLanded(t *testing.T) {
+	w := &welcomed{Scheme: smallscheme.New(t)}
+	w.Do(w.Founder, arrivals.EditPersonal{Arrival: w.Guest("Maria", 1), Edit: func(p *core.Personal) { p.MetBy = "Karen" }})
+	expect.Equal(t, grid(w.open(w.Founder)).Cells(0)[pickupColumn].Tag, "No pickup", "a name alone arranges nothing")
+	w.Now = w.Now.AddDate(0, 0, 3)
+	expect.Equal(t, grid(w.open(w.Founder)).Cells(0)[pickupColumn], xwidget.Cell{Text: "Karen"})
 }

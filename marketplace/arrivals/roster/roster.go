@@ -84,6 +84,7 @@ type Person struct {
 // Private is for the lead herself. A saved list may go to a manager, who may be a former host.
 type Private struct {
 	Names map[arrivals.Want]string // of the driver and buddy; see [arrivals.Providers]
+	MetBy string                   // the colleague or taxi in the person's record, even if no pickup was arranged
 	Notes []string                 // in the person's record, such as an imported comment
 	Stay  Stay
 	Own   guests.OwnColumns
@@ -92,12 +93,30 @@ type Private struct {
 // PrivateOf takes names from the members, or else from the person's record.
 func PrivateOf(who arrivals.Providers, members map[core.ID]string, record core.Personal) Private {
 	driver := members[who.Driver]
-	if meeter, _ := record.Meeter(); who.ArrangedPickup {
-		driver = cmp.Or(meeter, record.Taxi)
+	metBy, _ := record.Collector()
+	if who.ArrangedPickup {
+		driver = metBy
 	}
-	return Private{Notes: record.Notes(), Names: map[arrivals.Want]string{
+	return Private{MetBy: metBy, Notes: record.Notes(), Names: map[arrivals.Want]string{
 		arrivals.WantPickup: driver, arrivals.WantBuddy: cmp.Or(members[who.Buddy], record.Buddy),
 	}}
+}
+
+// Helper returns who meets one of the person's needs, if the reader may know. It also returns the state of that need,
+// which counts anyone whom a lead has only written in their record.
+func (p *Person) Helper(want arrivals.Want, need arrivals.Provided) (name string, state arrivals.Provided) {
+	name = p.Private.Names[want]
+	isNamedBuddy := want == arrivals.WantBuddy && name != "" && p.Providers.Buddy.IsZero()
+	wasMet := want == arrivals.WantPickup && need.Label == arrivals.NoneRecorded && p.Private.MetBy != ""
+	switch {
+	case isNamedBuddy:
+		return name, arrivals.Provided{State: arrivals.ProvisionDone, Label: "Named"}
+	case wasMet:
+		return p.Private.MetBy, arrivals.Provided{State: arrivals.ProvisionDone, Label: "Met"}
+	case need.State == arrivals.ProvisionMissing:
+		return "", need
+	}
+	return name, need
 }
 
 // Qualify corrects the needs of a past or closed record, which a journey words as if it were under way.
@@ -111,7 +130,7 @@ func (p *Person) Qualify(day core.Date) {
 		case p.Closed && (missing || unexplained):
 			p.Ready[want] = arrivals.Provided{State: arrivals.ProvisionNotNeeded, Label: "Closed"}
 		case isBed && unexplained && p.Lands.Date() < day:
-			p.Ready[want] = arrivals.Provided{State: arrivals.ProvisionNotNeeded, Label: "None recorded"}
+			p.Ready[want] = arrivals.Provided{State: arrivals.ProvisionNotNeeded, Label: arrivals.NoneRecorded}
 		case missing && isOver:
 			p.Ready[want] = arrivals.Provided{State: arrivals.ProvisionNotNeeded, Label: need.Label}
 		}

@@ -12,8 +12,8 @@ func (s *screen) Help() []ui.HelpSection {
 			"If their first night is still to come, “Tonight” starts with that date."},
 		{Heading: "More columns", Body: "To see the columns that do not fit, select “more” beside the headings, or press the right arrow key."},
 		readyHelp,
-		{Heading: "Hosts, drivers and buddies", Body: "Saved lists have no names of helpers, and no typed notes. " +
-			"They only have hosts, hotels and your own columns if you tick that box. " +
+		{Heading: "Hosts, drivers and buddies", Body: "Saved lists have no typed notes. " +
+			"They only have hosts, hotels, drivers, buddies and your own columns if you tick that box. " +
 			"None of these are shown for a guest whom you have hosted, or whom a stop protects."},
 		{Heading: "Late steps", Body: "A step counts as late on this page after 3 days. " +
 			"In the week before and the week after someone arrives, it counts straight away."},

@@ -39,7 +39,7 @@ func (s *screen) captureTicked() (int, forms.ListReader) {
 func (s *screen) capture(only map[core.ID]bool) forms.ListReader {
 	saved, f := &screen{desk: s.desk, route: s.route}, s.filter()
 	f.First, f.Private = math.MaxInt, true
-	own := s.own.shown
+	own := s.own.all
 	headings, filters := dueHeadings, s.filterLabels()
 	if s.route.Get("show") == "all" || s.list.OtherDates {
 		headings = everyoneHeadings
@@ -52,7 +52,7 @@ func (s *screen) capture(only map[core.ID]bool) forms.ListReader {
 	return func(ctx context.Context) (_ savefile.List, err error) {
 		list := savefile.List{Filters: filters, Headings: headings, Partial: isNarrowed || !hasAllDates}
 		list.Extra.Headings = stayHeadings
-		list.PrivateExtra.Headings = slices.Concat(stayHeadings, own)
+		list.PrivateExtra.Headings = slices.Concat(stayHeadings, own, helperHeadings)
 		if saved.list, err = s.data.Roster(ctx, f); err != nil {
 			return list, err
 		}
@@ -68,7 +68,8 @@ func (s *screen) capture(only map[core.ID]bool) forms.ListReader {
 			}
 			list.Rows = append(list.Rows, row)
 			list.Extra.Rows = append(list.Extra.Rows, stayCells(p, roster.Stay.KindOfPlace))
-			list.PrivateExtra.Rows = append(list.PrivateExtra.Rows, append(stayCells(p, roster.Stay.Name), ownCells(p, own)...))
+			private := slices.Concat(stayCells(p, roster.Stay.Name), ownCells(p, own), saved.helperCells(p))
+			list.PrivateExtra.Rows = append(list.PrivateExtra.Rows, private)
 			list.Landings = s.appendLanding(list.Landings, p)
 			if !p.Closed {
 				list.Starters = append(list.Starters, savefile.Starter{
@@ -113,7 +114,8 @@ func (s *screen) savedCells(p *roster.Person, starter arrivals.Starter) map[stri
 		cells["Nights"] = report.Int(int64(p.Nights))
 	}
 	for _, n := range needs {
-		cells[n.title] = report.Text(forms.CellWords(statusCell(n.want, s.travel.corrected(p, n.want, p.Ready[n.want]))))
+		_, need := s.helper(p, n.want)
+		cells[n.title] = report.Text(forms.CellWords(statusCell(n.want, need)))
 	}
 	withoutNotes := *p
 	withoutNotes.Private = roster.Private{}

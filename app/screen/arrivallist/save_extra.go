@@ -43,3 +43,11 @@ func ownCells(p *roster.Person, headings []string) (cells []report.Cell) {
 	}
 	return cells
 }
+
+var helperHeadings = []string{"Picked up by", "Buddy’s name"}
+
+func (s *screen) helperCells(p *roster.Person) []report.Cell {
+	driver, _ := s.helper(p, arrivals.WantPickup)
+	buddy, _ := s.helper(p, arrivals.WantBuddy)
+	return savefile.TextCells(driver, buddy)
+}

@@ -1,6 +1,7 @@
 package arrivallist_test
 
 import (
+	"fmt"
 	"path/filepath"
 	"testing"
 
@@ -177,25 +178,59 @@ func TestOwnColumnsAreChosenAndEdited(t *testing.T) {
 	expect.Equal(t, grid(later).Cells(1)[packColumn].Text, "Ordered", "the choice is remembered")
 }
 
+// firstExtra is the first column that only a spreadsheet has.
+const firstExtra = 16
+
+func spreadsheet(t *testing.T, desk *uitest.Desk, named bool) [][]string {
+	t.Helper()
+	desk.Pick = filepath.Join(t.TempDir(), "list.xlsx")
+	uitest.Press(t, desk, "Save this list")
+	uitest.All[*xwidget.CheckBox](desk.LastDialog().Content)[0].Checked = named
+	uitest.Answer(t, desk, "Save for Excel")
+	book, err := excelize.OpenFile(desk.Pick)
+	expect.NoError(t, err)
+	rows, err := book.GetRows(book.GetSheetName(0))
+	expect.NoError(t, err)
+	expect.NoError(t, book.Close())
+	return rows
+}
+
 func TestASpreadsheetHasTheSheetsValues(t *testing.T) {
-	const firstExtra = 16
 	w := newTracker(t)
 	setCell(w.Scheme, w.bea, "Ward", "=1+1")
 	for named, want := range map[bool][]string{
 		false: {"Hotel", "9 February 2027", "£79.50", "a night, paid by the trust"},
 		true:  {"Mill Hotel", "9 February 2027", "£79.50", "a night, paid by the trust", "=1+1"},
 	} {
-		desk := w.open(byName)
-		desk.Pick = filepath.Join(t.TempDir(), "list.xlsx")
-		uitest.Press(t, desk, "Save this list")
-		uitest.All[*xwidget.CheckBox](desk.LastDialog().Content)[0].Checked = named
-		uitest.Answer(t, desk, "Save for Excel")
-		book, err := excelize.OpenFile(desk.Pick)
-		expect.NoError(t, err)
-		rows, err := book.GetRows(book.GetSheetName(0))
-		expect.NoError(t, err)
-		expect.NoError(t, book.Close())
+		rows := spreadsheet(t, w.open(byName), named)
 		expect.Equal(t, rows[len(rows)-6][firstExtra:firstExtra+3], []string{"Tonight", "Until", "Rent"})
 		expect.Equal(t, rows[len(rows)-4][firstExtra:], want)
 	}
+}
+
+func TestASpreadsheetAgreesWithTheSheetAboutHelpers(t *testing.T) {
+	s := smallscheme.New(t)
+	s.Do(s.Founder, arrivals.EditPersonal{Arrival: s.Guest("Ada", -3), Edit: func(p *core.Personal) { p.MetBy, p.Buddy = "Karen", "Grace Obi" }})
+
+	rows := spreadsheet(t, show(s, s.Founder, byName), false)
+	headings, ada := rows[len(rows)-2], rows[len(rows)-1]
+	expect.Equal(t, headings[6:8], []string{"Pickup", "Buddy"})
+	expect.Equal(t, ada[6:8], []string{"Met", "Named"})
+	expect.Lacks(t, fmt.Sprint(rows), "Karen")
+	expect.Lacks(t, fmt.Sprint(rows), "Grace")
+
+	rows = spreadsheet(t, show(s, s.Founder, byName), true)
+	headings, ada = rows[len(rows)-2], rows[len(rows)-1]
+	expect.Equal(t, headings[firstExtra+4:], []string{"Picked up by", "Buddy’s name"})
+	expect.Equal(t, ada[firstExtra+4:], []string{"Karen", "Grace Obi"})
+}
+
+func TestASpreadsheetHasOwnColumnsThatAreNotShown(t *testing.T) {
+	s := smallscheme.New(t)
+	ada := s.Guest("Ada", 3)
+	for _, heading := range []string{"Ward", "Band", "Cohort", "Uniform"} {
+		setCell(s, ada, heading, "Her "+heading)
+	}
+	rows := spreadsheet(t, show(s, s.Founder, byName), true)
+	expect.Equal(t, rows[len(rows)-1][firstExtra+4:], []string{"Her Ward", "Her Band", "Her Cohort", "Her Uniform"})
 }

@@ -21,7 +21,7 @@ const (
 	calendarLabel = "Save landings for your calendar"
 	wardsLabel    = "Save a sheet for each ward manager"
 	wardsHint     = "Each sheet only has their own starters’ names, jobs, first working days and leads."
-	privateLabel  = "Include the names of hosts and hotels, and your own columns"
+	privateLabel  = "Include hosts, hotels, drivers, buddies and all your own columns"
 	privateHint   = "Only for your own use, because it says where people live. A PDF never has them."
 )
 

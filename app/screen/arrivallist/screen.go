@@ -187,8 +187,7 @@ func (s *screen) show() {
 	if !s.loaded {
 		return
 	}
-	s.shown = s.checked()
-	s.grid.Reload()
+	s.showRows(s.checked())
 	s.showPeriods()
 	s.showBar()
 	now := outline{s.headline(), len(s.shown), s.list.Matches, s.list.OtherDates}

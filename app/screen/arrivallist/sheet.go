@@ -1,6 +1,8 @@
 package arrivallist
 
 import (
+	"slices"
+
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace/arrivals/roster"
@@ -41,6 +43,21 @@ func (s *screen) rebuildGrid() {
 	s.grid.Select(old.Current())
 	if hadFocus {
 		canvas.Focus(s.grid.FocusTarget())
+	}
+}
+
+// showRows keeps the current cell with its guest. If they have left the list there is none, so Enter cannot edit someone else.
+func (s *screen) showRows(people []*roster.Person) {
+	row, before := s.grid.Current(), s.shown
+	s.shown = people
+	s.grid.Reload()
+	if row < 0 || row >= len(before) {
+		return
+	}
+
+	isSameGuest := func(p *roster.Person) bool { return p.Arrival == before[row].Arrival }
+	if moved := slices.IndexFunc(people, isSameGuest); moved != row { // selecting a row also scrolls to it
+		s.grid.Select(moved)
 	}
 }
 

@@ -234,3 +234,22 @@ func TestASpreadsheetHasOwnColumnsThatAreNotShown(t *testing.T) {
 	rows := spreadsheet(t, show(s, s.Founder, byName), true)
 	expect.Equal(t, rows[len(rows)-1][firstExtra+4:], []string{"Her Ward", "Her Band", "Her Cohort", "Her Uniform"})
 }
+
+func TestTheCurrentCellFollowsItsGuest(t *testing.T) {
+	w := newTracker(t)
+	desk := w.Desk(w.Founder)
+	page := arrivallist.Open(desk, w.Founder.Store, byName)
+	desk.Put(page)
+	sheet := grid(desk)
+	sheet.Select(0)
+	sheet.SelectColumn(untilColumn)
+
+	w.Do(w.Founder, arrivals.EditPersonal{Arrival: w.ada, Edit: func(p *core.Personal) { p.Given = "Zoe" }})
+	uitest.Return(page)
+	expect.Equal(t, listed(desk), "Bea Cai Dev Eve Zoe")
+	expect.Equal(t, [2]int{sheet.Current(), sheet.Column()}, [2]int{4, untilColumn})
+
+	uitest.All[*xwidget.TextField](desk.Page())[0].OnChanged("Bea")
+	expect.Equal(t, listed(desk), "Bea")
+	expect.Equal(t, sheet.Current(), -1)
+}

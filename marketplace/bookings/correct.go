@@ -20,6 +20,7 @@ type CorrectBooking struct {
 	From   core.Date       // the first night at Week; zero is the whole stay
 	Pays   command.Command // sets who pays
 
+	HasLeft    bool // a leaving date of today is a departure, as an earlier one always is, and not a change to agree
 	NotArrived bool // undoes the arrival
 	Reinstate  bool // undoes a cancellation, refusal, withdrawal, departure, move or no-show
 	Mistake    bool // the stay never happened
@@ -165,7 +166,7 @@ func (x *correcting) correctNights(_ *core.Room, b *core.Booking) error {
 		marks = append(marks, MarkArrived{Booking: b.ID, On: came})
 	}
 	x.Dates.From = 0
-	if hasLeft := !b.LeftOn.IsZero() || left.On < x.now.Date(); hasLeft {
+	if hasLeft := x.HasLeft || !b.LeftOn.IsZero() || left.On < x.now.Date(); hasLeft {
 		if x.Reason != nil || !left.On.IsZero() && left.On != cmp.Or(b.LeftOn, b.Dates.To) {
 			marks = append(marks, left)
 		}

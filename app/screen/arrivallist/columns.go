@@ -39,7 +39,7 @@ func (s *screen) columns() []column {
 		{gridColumn{Title: "Name", Width: 138, Flex: 1, Sort: roster.ByName, Cell: s.whoCell}, s.openPage},
 		{gridColumn{Title: "Arrival", Width: 96, Sort: roster.ByLanding, Cell: s.landingCell}, s.opensForm("date")},
 		{gridColumn{Title: "Tonight", Width: 136, Flex: 1, Sort: roster.ByTonight, Cell: s.tonightCell}, s.opensStay("change")},
-		{gridColumn{Title: "Until", Width: 50, Sort: roster.ByUntil, Cell: s.untilCell}, s.opensStay("change")},
+		{gridColumn{Title: "Until", Width: 50, Sort: roster.ByUntil, Cell: s.untilCell}, s.opensStay("until")},
 		{gridColumn{Title: "Rent", Width: 60, Sort: roster.ByRent, Cell: rentCell}, s.opensStay("rent")},
 		s.needColumn("Pickup", 108, arrivals.WantPickup, s.opensForm("driver")),
 		s.needColumn("Buddy", 92, arrivals.WantBuddy, s.opensForm("buddy")),

@@ -112,7 +112,7 @@ func TestACellOpensTheFormThatChangesIt(t *testing.T) {
 		{0, 0}:             page(w.ada),
 		{0, landingColumn}: page(w.ada).Set("do", "date"),
 		{0, bedColumn}:     ui.ChangeDates(w.withPat, core.Range{}),
-		{0, untilColumn}:   ui.ChangeDates(w.withPat, core.Range{}),
+		{0, untilColumn}:   ui.ToID(ui.PageBooking, w.withPat).Set("do", "until"),
 		{0, rentColumn}:    ui.ToID(ui.PageBooking, w.withPat).Set("do", "rent"),
 		{1, rentColumn}:    page(w.bea).Set("do", "stay"),
 		{4, bedColumn}:     page(w.eve),

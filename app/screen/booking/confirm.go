@@ -31,6 +31,8 @@ func (s *screen) openIfAsked() {
 	case first == "change" && len(s.slips()) > 0:
 		s.change()
 		s.newDates = core.Range{}
+	case first == "until" && len(s.slips()) > 0:
+		s.changeLeavingDate()
 	case first == "rent" && len(s.slips()) > 0:
 		s.changeRent()
 	case first == "payer" && s.b.pay.MayChange:

@@ -46,6 +46,14 @@ type correctionForm struct {
 // change opens at the dates, which are what usually changes.
 func (s *screen) change() { s.changeAt(datesSlip) }
 
+// changeLeavingDate is change, with the cursor in the leaving date.
+func (s *screen) changeLeavingDate() {
+	if part, offered := s.changeAt(datesSlip).parts[datesSlip]; offered {
+		dates := part.fields[0].Control.(*xwidget.DateRangeField)
+		s.desk.Window().Canvas().Focus(dates.Leave.FocusTarget())
+	}
+}
+
 // changeRent opens at the first of the slips about the rent.
 func (s *screen) changeRent() {
 	for _, slip := range s.slips() {
@@ -58,7 +66,7 @@ func (s *screen) changeRent() {
 }
 
 // changeAt starts with one slip chosen, if it is offered. If not, a lone slip is chosen.
-func (s *screen) changeAt(first string) {
+func (s *screen) changeAt(first string) *correctionForm {
 	slips := s.slips()
 	f := s.newCorrection(slips)
 	if len(slips) == 1 {
@@ -73,6 +81,7 @@ func (s *screen) changeAt(first string) {
 		form.Example = bookings.ProposeChange{Booking: s.b.Booking, Dates: core.Range{From: s.b.Dates.From, To: s.b.Dates.To + 1}}
 	}
 	f.open(form)
+	return f
 }
 
 func (s *screen) newCorrection(slips []slip) *correctionForm {
@@ -197,6 +206,10 @@ func (f *correctionForm) showOutcome(c bookings.CorrectBooking, p phonecall.Corr
 	f.cautions = p.Cautions
 	for _, warning := range p.Cautions {
 		f.outcome.Add(xwidget.NewInsetText(warning))
+	}
+	if c.HasLeft {
+		f.outcome.Add(paragraph("This records that " + f.guest() + " left on " + c.Dates.To.Long() + ". " +
+			"The host will see this, so only save it once they have left safely."))
 	}
 	for _, note := range p.Notes {
 		f.outcome.Add(paragraph(note))

@@ -129,6 +129,7 @@ func (f *correctionForm) dates() slipPart {
 				c.Reason = &reason
 			}
 			ready := fill(c, mark)
+			c.HasLeft = ready && f.isDeparture(c.Dates.To)
 			agreed, _ := f.b.Fold.Agreed()
 			if f.b.ArrivedOn.IsZero() && c.Dates.From == agreed.From { // or it would overwrite an arrival that this dialog records
 				c.Dates.From = 0
@@ -136,6 +137,14 @@ func (f *correctionForm) dates() slipPart {
 			return ready
 		},
 	}
+}
+
+// isDeparture reports whether a leaving date means that the guest has gone. The booked date does not, as the form starts with it.
+func (s *screen) isDeparture(leaving core.Date) bool {
+	agreed, _ := s.b.Fold.Agreed()
+	isStaying := s.b.State == core.StateArrived
+	isBooked := leaving == agreed.To || leaving == s.b.Dates.To
+	return isStaying && !isBooked && !leaving.IsZero() && leaving <= s.today()
 }
 
 func (f *correctionForm) rent() slipPart { return f.rentQuestions("Weekly rent", 0) }

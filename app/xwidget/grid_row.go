@@ -109,6 +109,9 @@ func (r *gridRow) fillCells() {
 	r.width = width
 }
 
+// leastBesideTag is the width below which a text that is cut short says nothing, such as "P…".
+const leastBesideTag float32 = 48
+
 // drawCell lays out and colours one cell from what it shows.
 func (r *gridRow) drawCell(i int, s columnSpan) {
 	c, h := &r.cells[i], r.Size().Height
@@ -141,6 +144,9 @@ func (r *gridRow) drawCell(i int, s columnSpan) {
 	if v.Secondary != "" {
 		c.second.Alignment, c.second.TextSize, c.second.TextStyle.Bold = align, cellMutedFont.size, false
 		c.second.Text, c.second.Color = cellMutedFont.display(v.Secondary, s.width), quiet
+		if v.Warning != "" && s.width < min(leastBesideTag, cellMutedFont.advance(v.Secondary)) {
+			c.second.Text = ""
+		}
 		setTextBounds(c.second, s.x, h/2, s.width, cellLine)
 		c.second.Refresh()
 	}

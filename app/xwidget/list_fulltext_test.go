@@ -106,3 +106,16 @@ func TestATagWraps(t *testing.T) {
 	expect.Equal(t, textOf(tag), longWarning)
 	expect.Equal(t, tag.Size().Height, 42)
 }
+
+func TestATextWithNoRoomBesideAWarningIsLeftOut(t *testing.T) {
+	const payer = "Paid by the trust"
+	for width, isDrawn := range map[float32]bool{150: false, 200: true} {
+		rows := []xwidget.Cell{{Text: "Mill Hotel", Warning: "Gap from 14 Jan", Secondary: payer}}
+		columns := []xwidget.Column[xwidget.Cell]{{Title: "Tonight", Width: width, Cell: func(c xwidget.Cell) xwidget.Cell { return c }}}
+		g := xwidget.NewTwoLineGrid(columns, xwidget.RowsOf(&rows))
+		w := show(t, g, 800, 440)
+		expect.Equal(t, strings.Contains(textOf(g), "P"), isDrawn, width)
+		test.MoveMouse(w.Canvas(), fyne.NewPos(100, 48))
+		expect.Equal(t, fullText(g), payer, width)
+	}
+}

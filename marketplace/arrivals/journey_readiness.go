@@ -159,7 +159,7 @@ func (j *Journey) withSafetyDates(bed Provided, now core.Instant) Provided {
 }
 
 // NoSafetyDates is the note on a bed whose room has no safety check dates.
-const NoSafetyDates = "Safety dates"
+const NoSafetyDates = "No safety dates"
 
 // NoneRecorded labels a bed or pickup that nobody arranged in Settle, once the guest has landed.
 const NoneRecorded = "None recorded"

@@ -29,6 +29,9 @@ func (s *screen) tonightCell(p *roster.Person) xwidget.Cell {
 	switch stay.When {
 	case arrivals.StayTonight:
 		cell.Secondary = plural.Capital(stay.Place.PaidBy())
+		if cell.Warning == arrivals.NoSafetyDates { // Home has the task, and every imported room starts like this
+			cell.Warning, cell.Secondary = "", "No room safety dates"
+		}
 	case arrivals.StayLater:
 		cell.Text, cell.Secondary = "From "+shortDay(stay.Nights.From), stay.Name()
 		if cell.Warning != "" { // which takes half of the line
@@ -65,7 +68,7 @@ func rentCell(p *roster.Person) xwidget.Cell {
 		return xwidget.Cell{}
 	}
 	if stay.Shared {
-		per += ", shared"
+		per = "shared, " + per // first, because the column cuts off the rest
 	}
 	return xwidget.Cell{Text: payment.Pounds(amount), Secondary: per}
 }

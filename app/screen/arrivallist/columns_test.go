@@ -93,12 +93,9 @@ func TestARoomWithoutSafetyDatesNeedsCheckingBeforeAndAfterTheLanding(t *testing
 	notices, err := w.Founder.Notices(t.Context(), w.Book(room, w.Guest("Kwame", 1), 1))
 	expect.NoError(t, err)
 	w.Do(w.Founder, notices[len(notices)-1].Told(core.InstantOf(w.Now)))
-	for range 2 {
-		cell := grid(w.open(w.Founder)).Cells(0)[bedColumn]
-		expect.Contains(t, cell.Text+cell.Secondary, "Pat Lane")
-		expect.Equal(t, cell.Warning, "Safety dates", w.Now)
-		w.Now = w.Now.AddDate(0, 0, 1).Add(12 * time.Hour)
-	}
+	expect.Equal(t, grid(w.open(w.Founder)).Cells(0)[bedColumn], xwidget.Cell{Text: "From 6 Jan", Warning: "No safety dates", Secondary: "Pat Lane"})
+	w.Now = w.Now.AddDate(0, 0, 1).Add(12 * time.Hour)
+	expect.Equal(t, grid(w.open(w.Founder)).Cells(0)[bedColumn], xwidget.Cell{Text: "With Pat Lane", Secondary: "No room safety dates"})
 }
 
 func TestNamesAreOnlyForThoseWhoMayKnowThem(t *testing.T) {

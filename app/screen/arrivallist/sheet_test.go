@@ -19,6 +19,7 @@ import (
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/guests"
+	"settle.example/settle/marketplace/rooms"
 )
 
 func setCell(s *smallscheme.Scheme, guest core.ID, heading, text string) {
@@ -252,4 +253,15 @@ func TestTheCurrentCellFollowsItsGuest(t *testing.T) {
 	uitest.All[*xwidget.TextField](desk.Page())[0].OnChanged("Bea")
 	expect.Equal(t, listed(desk), "Bea")
 	expect.Equal(t, sheet.Current(), -1)
+}
+
+func TestASharedRentSaysSoFirst(t *testing.T) {
+	s := smallscheme.New(t)
+	room := s.Room(s.Member("Jean Baker"), func(c *rooms.ListRoom) { c.Facts.Guests, c.Facts.Bed = 2, core.BedDouble })
+	couple := []core.ID{s.Guest("Liza", 1), s.Guest("Paolo", 1)}
+	nights := core.Range{From: s.Today() + 1, To: s.Today() + 29}
+	stay := s.Do(s.Founder, bookings.RequestBooking{Room: room, Arrivals: couple, Dates: nights}).Began[0]
+	s.Do(s.Founder, bookings.AcceptBooking{Booking: stay, Via: core.ViaPhone})
+	s.Do(s.Founder, bookings.ConfirmBooking{Booking: stay})
+	expect.Equal(t, grid(show(s, s.Founder, byName)).Cells(0)[rentColumn], xwidget.Cell{Text: "£110", Secondary: "shared, a week"})
 }

@@ -54,6 +54,8 @@ func (s *screen) loadHeadings() {
 		}
 		s.own.all = headings
 		s.own.chooser.Hidden = len(headings) == 0
+		s.search.Placeholder = s.searchHint()
+		s.search.Refresh()
 		s.showColumns()
 	})
 }

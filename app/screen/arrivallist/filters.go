@@ -49,7 +49,7 @@ func (s *screen) filterBar() fyne.CanvasObject {
 			line = append(line, xwidget.Sized(trustWidth, xwidget.Named("Trust", s.trust)))
 		}
 	}
-	s.search = xwidget.NewSearchField("Name, flight or manager")
+	s.search = xwidget.NewSearchField(s.searchHint())
 	s.search.SetText(s.route.Get("text"))
 	s.search.OnChanged = func(text string) {
 		s.justTyped = text != ""
@@ -66,6 +66,14 @@ func (s *screen) filterBar() fyne.CanvasObject {
 	bar := xwidget.NewFilterBar(line...)
 	bar.Always = always
 	return bar
+}
+
+// searchHint has no room for everything that the search looks in.
+func (s *screen) searchHint() string {
+	if len(s.own.all) > 0 {
+		return "Name or your columns"
+	}
+	return "Name, flight or manager"
 }
 
 // narrow applies a search, filter or order, and keeps the selection.

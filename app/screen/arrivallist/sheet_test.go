@@ -265,3 +265,15 @@ func TestASharedRentSaysSoFirst(t *testing.T) {
 	s.Do(s.Founder, bookings.ConfirmBooking{Booking: stay})
 	expect.Equal(t, grid(show(s, s.Founder, byName)).Cells(0)[rentColumn], xwidget.Cell{Text: "£110", Secondary: "shared, a week"})
 }
+
+func TestTheSearchSaysThatItLooksInOwnColumns(t *testing.T) {
+	w := newTracker(t)
+	search := func(desk *uitest.Desk) *xwidget.TextField { return uitest.All[*xwidget.TextField](desk.Page())[0] }
+	expect.Equal(t, search(w.open(byName)).Placeholder, "Name, flight or manager")
+
+	setCell(w.Scheme, w.bea, "Ward", "Juniper")
+	desk := w.open(byName)
+	expect.Equal(t, search(desk).Placeholder, "Name or your columns")
+	search(desk).OnChanged("Juniper")
+	expect.Equal(t, listed(desk), "Bea")
+}

@@ -29,6 +29,8 @@ type ActForm struct {
 
 	// Command reads the fields. Nothing runs if it sets an error on one, or returns nil.
 	Command func() command.Command
+	// ToastFor, if set, replaces Toast where the words depend on the answers. It is called after Command.
+	ToastFor func() string
 	// Run replaces Command and Toast where they are not enough. It must end in done or failed. After setting an error on
 	// a field, it passes nil to failed.
 	Run func(done func(command.Receipt), failed func(error))
@@ -111,6 +113,9 @@ func (d *actDialog) submit() (closes bool) {
 	}
 	c := d.Command()
 	if valid := d.summary.Update(); valid && c != nil {
+		if d.ToastFor != nil {
+			d.Toast = d.ToastFor()
+		}
 		d.busy = true
 		d.try(c)
 	}

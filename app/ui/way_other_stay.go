@@ -8,6 +8,7 @@ import (
 
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/arrivals"
 	"settle.example/settle/marketplace/command"
 	"settle.example/settle/marketplace/core"
@@ -37,15 +38,20 @@ func RecordHotel(desk Desk, guest core.ID, nights core.Range) {
 func OtherStayForm(desk Desk, c arrivals.Arrange, old OldStay) ActForm {
 	isNew := c.Replaces.IsZero()
 	q := newOtherStayQuestions(desk, c, isNew && old == nil)
-	form := ActForm{Title: "Record a bed arranged elsewhere", Verb: "Save", Toast: doneToast(c), Content: []fyne.CanvasObject{q.box}}
-	if !isNew {
+	form := ActForm{Title: "Record a bed arranged elsewhere", Verb: "Save", Content: []fyne.CanvasObject{q.box}}
+	if isNew {
+		form.ToastFor = q.recorded
+	} else {
 		form.Title, form.Toast = "Change this stay", "The stay has been changed."
 	}
 	if old != nil {
 		form.Title = "Move to a hotel or family"
 		form.Box = xwidget.WideBox(look.Space16)
 		form.Content = []fyne.CanvasObject{xwidget.Columns(2, 400, look.Space24, q.box, old.Content())}
-		q.dates.OnRange = func(from, to time.Time) { old.Show(core.Range{From: DateOf(from), To: DateOf(to)}) }
+		q.dates.OnRange = func(from, to time.Time) {
+			q.showTotal()
+			old.Show(core.Range{From: DateOf(from), To: DateOf(to)})
+		}
 		old.Show(c.Nights)
 	}
 
@@ -78,7 +84,7 @@ type otherStayQuestions struct {
 
 	priceField         *xwidget.Field
 	box, details, cost *fyne.Container
-	ownHome            *xwidget.Text
+	ownHome, total     *xwidget.Text
 }
 
 func newOtherStayQuestions(desk Desk, c arrivals.Arrange, offersOwnHome bool) *otherStayQuestions {
@@ -106,6 +112,7 @@ func newOtherStayQuestions(desk Desk, c arrivals.Arrange, offersOwnHome bool) *o
 		"Put a comma after the name. This goes in the guest’s pack. Hosts and volunteers cannot read it.", q.address)
 
 	q.cost = q.newCost()
+	q.dates.OnRange = func(time.Time, time.Time) { q.showTotal() }
 	q.details = xwidget.VBox(look.Space16, nights, where.WithKey("address"), q.cost)
 	q.ownHome = xwidget.NewText(xwidget.Body, "Settle will stop asking for a bed or a next home.")
 	q.box = xwidget.VBox(look.Space16, xwidget.NewField("Where will they stay?", "", q.kind), q.details, q.ownHome)
@@ -125,7 +132,43 @@ func (q *otherStayQuestions) newCost() *fyne.Container {
 		{Value: guests.PayerCodes[core.PayerGuest], Label: "The guest"},
 	}, nil)
 	q.payer.SetValue(guests.PayerCodes[q.was.Payer])
-	return xwidget.Columns(2, 160, look.Space16, q.priceField, xwidget.NewField("Who pays?", "", q.payer))
+
+	q.total = xwidget.NewText(xwidget.Muted, "")
+	q.price.OnChanged = func(string) { q.showTotal() }
+	q.showTotal()
+	questions := xwidget.Columns(2, 160, look.Space16, q.priceField, xwidget.NewField("Who pays?", "", q.payer))
+	return xwidget.VBox(look.Space8, questions, q.total)
+}
+
+// nights is zero while the dates are not valid.
+func (q *otherStayQuestions) nights() int {
+	from, to, _ := q.dates.Value()
+	return xwidget.Nights(from, to)
+}
+
+// showTotal always fills its line, so that typing a price does not move the buttons.
+func (q *otherStayQuestions) showTotal() {
+	price, err := q.price.Pence()
+	if err != nil || price == 0 || q.nights() == 0 {
+		q.total.SetContent("Enter the dates and price to see the total.")
+		return
+	}
+	total := core.Pence(price) * core.Pence(q.nights())
+	q.total.SetContent("The total for " + plural.Of(q.nights(), "night") + " is " + total.String() + ".")
+}
+
+// recorded is the toast for a new stay.
+func (q *otherStayQuestions) recorded() string {
+	start := "You have recorded " + plural.Of(q.nights(), "night")
+	switch q.kind.Value() {
+	case inOwnHome:
+		return "You have recorded that they will live in their own home."
+	case string(guests.Hotel):
+		return start + " in a hotel."
+	case string(guests.Family):
+		return start + " with family or friends."
+	}
+	return start + " in a bed arranged elsewhere."
 }
 
 func (q *otherStayQuestions) showKind() {

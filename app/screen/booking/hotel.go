@@ -23,7 +23,19 @@ func (s *screen) recordHotel() {
 	if s.can(core.ActLeft) || s.b.State == core.StateConfirmed && s.can(core.ActCancel) {
 		old = s.newOldStay()
 	}
-	ui.OtherStayForm(s.desk, ui.HotelFor(s.ownGuest(), s.remainingStay().Dates), old).Show(s.desk)
+	hotel := ui.HotelFor(s.ownGuest(), s.remainingStay().Dates)
+	hotel.Place.Payer = s.usualPayer()
+	ui.OtherStayForm(s.desk, hotel, old).Show(s.desk)
+}
+
+// usualPayer is unset unless this stay follows its trust's default, and that has one payer for every night.
+func (s *screen) usualPayer() core.Payer {
+	terms := s.b.pay.Terms
+	hasLimit := terms.Nights > 0 || !terms.Until.IsZero()
+	if s.b.pay.Own || hasLimit {
+		return core.PayerUnset
+	}
+	return terms.Payer
 }
 
 // oldStay asks how this booking ends when its guest moves to a hotel.

@@ -11,6 +11,7 @@ import (
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/guests"
+	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/safety"
 )
 
@@ -116,4 +117,26 @@ func TestARouteOpensTheChangeOfRent(t *testing.T) {
 	d := m.Desk(m.Founder)
 	d.Put(booking.New(d, m.Founder.Store, ui.ToID(ui.PageBooking, m.stay).Set("do", "rent")))
 	uitest.Wants(t, d.LastDialog().Content, "New rent")
+}
+
+func TestAHotelHasATotalAndTheUsualPayer(t *testing.T) {
+	m := newHotelMove(t)
+	m.Do(m.Founder, payment.SetDefault{Org: m.Founder.Org, From: core.MinDate, Terms: core.PaymentTerms{Payer: core.PayerTrust}})
+	d := m.open(t)
+	form := d.LastDialog().Content
+	price := in[*xwidget.MoneyField](t, form)
+	price.SetText("82")
+	price.OnChanged("82")
+	uitest.Wants(t, form, "The total for 21 nights is £1,722.00.")
+
+	dates := in[*xwidget.DateRangeField](t, form)
+	from, to := m.Today().Time(), (m.Today() + 3).Time()
+	dates.SetValue(from, to)
+	dates.OnRange(from, to)
+	uitest.Wants(t, form, "The total for 3 nights is £246.00.")
+
+	tickBox(d, "End the booking with Ruth Adams").SetChecked(false)
+	submit(t, d, "Save")
+	expect.Equal(t, d.Toasts, []string{"You have recorded 3 nights in a hotel."})
+	expect.Equal(t, m.Arrival(m.guest).OtherStays[0].Payer, core.PayerTrust)
 }

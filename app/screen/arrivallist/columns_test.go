@@ -93,12 +93,9 @@ func TestARoomWithoutSafetyDatesNeedsCheckingBeforeAndAfterTheLanding(t *testing
 	notices, err := w.Founder.Notices(t.Context(), w.Book(room, w.Guest("Kwame", 1), 1))
 	expect.NoError(t, err)
 	w.Do(w.Founder, notices[len(notices)-1].Told(core.InstantOf(w.Now)))
-	for range 2 {
-		cell := grid(w.open(w.Founder)).Cells(0)[bedColumn]
-		expect.Contains(t, cell.Text+cell.Secondary, "Pat Lane")
-		expect.Equal(t, cell.Warning, "Safety dates", w.Now)
-		w.Now = w.Now.AddDate(0, 0, 1).Add(12 * time.Hour)
-	}
+	expect.Equal(t, grid(w.open(w.Founder)).Cells(0)[bedColumn], xwidget.Cell{Text: "From 6 Jan", Warning: "No safety dates", Secondary: "Pat Lane"})
+	w.Now = w.Now.AddDate(0, 0, 1).Add(12 * time.Hour)
+	expect.Equal(t, grid(w.open(w.Founder)).Cells(0)[bedColumn], xwidget.Cell{Text: "With Pat Lane", Secondary: "No room safety dates"})
 }
 
 func TestNamesAreOnlyForThoseWhoMayKnowThem(t *testing.T) {
@@ -157,8 +154,16 @@ func TestSavedListsAndWardSheetsHaveNoNamesOrNotes(t *testing.T) {
 	expect.Lacks(t, expect.PDFPages(t, string(pdf))[0], "£")
 }
 
-func TestABuddyWhoIsOnlyWrittenDownIsNamedButNotConfirmed(t *testing.T) {
+func TestABuddyWhoIsOnlyWrittenDownIsNamedWithoutAWarning(t *testing.T) {
 	w := &welcomed{Scheme: smallscheme.New(t)}
 	w.Do(w.Founder, arrivals.EditPersonal{Arrival: w.Guest("Maria", 9), Edit: func(p *core.Personal) { p.Buddy = "Liza Cruz" }})
-	expect.Equal(t, grid(w.open(w.Founder)).Cells(0)[buddyColumn], xwidget.Cell{Text: "Liza Cruz", Warning: "Named"})
+	expect.Equal(t, grid(w.open(w.Founder)).Cells(0)[buddyColumn], xwidget.Cell{Text: "Liza Cruz"})
+}
+
+func TestWhoMetAGuestIsShownOnceTheyHaveLanded(t *testing.T) {
+	w := &welcomed{Scheme: smallscheme.New(t)}
+	w.Do(w.Founder, arrivals.EditPersonal{Arrival: w.Guest("Maria", 1), Edit: func(p *core.Personal) { p.MetBy = "Karen" }})
+	expect.Equal(t, grid(w.open(w.Founder)).Cells(0)[pickupColumn].Tag, "No pickup", "a name alone arranges nothing")
+	w.Now = w.Now.AddDate(0, 0, 3)
+	expect.Equal(t, grid(w.open(w.Founder)).Cells(0)[pickupColumn], xwidget.Cell{Text: "Karen"})
 }

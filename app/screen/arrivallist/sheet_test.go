@@ -1,6 +1,7 @@
 package arrivallist_test
 
 import (
+	"fmt"
 	"path/filepath"
 	"testing"
 
@@ -18,6 +19,7 @@ import (
 	"settle.example/settle/marketplace/bookings"
 	"settle.example/settle/marketplace/core"
 	"settle.example/settle/marketplace/guests"
+	"settle.example/settle/marketplace/rooms"
 )
 
 func setCell(s *smallscheme.Scheme, guest core.ID, heading, text string) {
@@ -111,7 +113,7 @@ func TestACellOpensTheFormThatChangesIt(t *testing.T) {
 		{0, 0}:             page(w.ada),
 		{0, landingColumn}: page(w.ada).Set("do", "date"),
 		{0, bedColumn}:     ui.ChangeDates(w.withPat, core.Range{}),
-		{0, untilColumn}:   ui.ChangeDates(w.withPat, core.Range{}),
+		{0, untilColumn}:   ui.ToID(ui.PageBooking, w.withPat).Set("do", "until"),
 		{0, rentColumn}:    ui.ToID(ui.PageBooking, w.withPat).Set("do", "rent"),
 		{1, rentColumn}:    page(w.bea).Set("do", "stay"),
 		{4, bedColumn}:     page(w.eve),
@@ -177,25 +179,101 @@ func TestOwnColumnsAreChosenAndEdited(t *testing.T) {
 	expect.Equal(t, grid(later).Cells(1)[packColumn].Text, "Ordered", "the choice is remembered")
 }
 
+// firstExtra is the first column that only a spreadsheet has.
+const firstExtra = 16
+
+func spreadsheet(t *testing.T, desk *uitest.Desk, named bool) [][]string {
+	t.Helper()
+	desk.Pick = filepath.Join(t.TempDir(), "list.xlsx")
+	uitest.Press(t, desk, "Save this list")
+	uitest.All[*xwidget.CheckBox](desk.LastDialog().Content)[0].Checked = named
+	uitest.Answer(t, desk, "Save for Excel")
+	book, err := excelize.OpenFile(desk.Pick)
+	expect.NoError(t, err)
+	rows, err := book.GetRows(book.GetSheetName(0))
+	expect.NoError(t, err)
+	expect.NoError(t, book.Close())
+	return rows
+}
+
 func TestASpreadsheetHasTheSheetsValues(t *testing.T) {
-	const firstExtra = 16
 	w := newTracker(t)
 	setCell(w.Scheme, w.bea, "Ward", "=1+1")
 	for named, want := range map[bool][]string{
 		false: {"Hotel", "9 February 2027", "£79.50", "a night, paid by the trust"},
 		true:  {"Mill Hotel", "9 February 2027", "£79.50", "a night, paid by the trust", "=1+1"},
 	} {
-		desk := w.open(byName)
-		desk.Pick = filepath.Join(t.TempDir(), "list.xlsx")
-		uitest.Press(t, desk, "Save this list")
-		uitest.All[*xwidget.CheckBox](desk.LastDialog().Content)[0].Checked = named
-		uitest.Answer(t, desk, "Save for Excel")
-		book, err := excelize.OpenFile(desk.Pick)
-		expect.NoError(t, err)
-		rows, err := book.GetRows(book.GetSheetName(0))
-		expect.NoError(t, err)
-		expect.NoError(t, book.Close())
+		rows := spreadsheet(t, w.open(byName), named)
 		expect.Equal(t, rows[len(rows)-6][firstExtra:firstExtra+3], []string{"Tonight", "Until", "Rent"})
 		expect.Equal(t, rows[len(rows)-4][firstExtra:], want)
 	}
+}
+
+func TestASpreadsheetAgreesWithTheSheetAboutHelpers(t *testing.T) {
+	s := smallscheme.New(t)
+	s.Do(s.Founder, arrivals.EditPersonal{Arrival: s.Guest("Ada", -3), Edit: func(p *core.Personal) { p.MetBy, p.Buddy = "Karen", "Grace Obi" }})
+
+	rows := spreadsheet(t, show(s, s.Founder, byName), false)
+	headings, ada := rows[len(rows)-2], rows[len(rows)-1]
+	expect.Equal(t, headings[6:8], []string{"Pickup", "Buddy"})
+	expect.Equal(t, ada[6:8], []string{"Met", "Named"})
+	expect.Lacks(t, fmt.Sprint(rows), "Karen")
+	expect.Lacks(t, fmt.Sprint(rows), "Grace")
+
+	rows = spreadsheet(t, show(s, s.Founder, byName), true)
+	headings, ada = rows[len(rows)-2], rows[len(rows)-1]
+	expect.Equal(t, headings[firstExtra+4:], []string{"Picked up by", "Buddy’s name"})
+	expect.Equal(t, ada[firstExtra+4:], []string{"Karen", "Grace Obi"})
+}
+
+func TestASpreadsheetHasOwnColumnsThatAreNotShown(t *testing.T) {
+	s := smallscheme.New(t)
+	ada := s.Guest("Ada", 3)
+	for _, heading := range []string{"Ward", "Band", "Cohort", "Uniform"} {
+		setCell(s, ada, heading, "Her "+heading)
+	}
+	rows := spreadsheet(t, show(s, s.Founder, byName), true)
+	expect.Equal(t, rows[len(rows)-1][firstExtra+4:], []string{"Her Ward", "Her Band", "Her Cohort", "Her Uniform"})
+}
+
+func TestTheCurrentCellFollowsItsGuest(t *testing.T) {
+	w := newTracker(t)
+	desk := w.Desk(w.Founder)
+	page := arrivallist.Open(desk, w.Founder.Store, byName)
+	desk.Put(page)
+	sheet := grid(desk)
+	sheet.Select(0)
+	sheet.SelectColumn(untilColumn)
+
+	w.Do(w.Founder, arrivals.EditPersonal{Arrival: w.ada, Edit: func(p *core.Personal) { p.Given = "Zoe" }})
+	uitest.Return(page)
+	expect.Equal(t, listed(desk), "Bea Cai Dev Eve Zoe")
+	expect.Equal(t, [2]int{sheet.Current(), sheet.Column()}, [2]int{4, untilColumn})
+
+	uitest.All[*xwidget.TextField](desk.Page())[0].OnChanged("Bea")
+	expect.Equal(t, listed(desk), "Bea")
+	expect.Equal(t, sheet.Current(), -1)
+}
+
+func TestASharedRentSaysSoFirst(t *testing.T) {
+	s := smallscheme.New(t)
+	room := s.Room(s.Member("Jean Baker"), func(c *rooms.ListRoom) { c.Facts.Guests, c.Facts.Bed = 2, core.BedDouble })
+	couple := []core.ID{s.Guest("Liza", 1), s.Guest("Paolo", 1)}
+	nights := core.Range{From: s.Today() + 1, To: s.Today() + 29}
+	stay := s.Do(s.Founder, bookings.RequestBooking{Room: room, Arrivals: couple, Dates: nights}).Began[0]
+	s.Do(s.Founder, bookings.AcceptBooking{Booking: stay, Via: core.ViaPhone})
+	s.Do(s.Founder, bookings.ConfirmBooking{Booking: stay})
+	expect.Equal(t, grid(show(s, s.Founder, byName)).Cells(0)[rentColumn], xwidget.Cell{Text: "£110", Secondary: "shared, a week"})
+}
+
+func TestTheSearchSaysThatItLooksInOwnColumns(t *testing.T) {
+	w := newTracker(t)
+	search := func(desk *uitest.Desk) *xwidget.TextField { return uitest.All[*xwidget.TextField](desk.Page())[0] }
+	expect.Equal(t, search(w.open(byName)).Placeholder, "Name, flight or manager")
+
+	setCell(w.Scheme, w.bea, "Ward", "Juniper")
+	desk := w.open(byName)
+	expect.Equal(t, search(desk).Placeholder, "Name or your columns")
+	search(desk).OnChanged("Juniper")
+	expect.Equal(t, listed(desk), "Bea")
 }

@@ -31,6 +31,7 @@ func (x index) JourneysBegun(landed core.Span) ([]core.ID, error) {
 }
 
 func (index) Links(string, core.ID) ([]*core.Entry, error)       { return nil, nil }
+func (index) OwnColumns(core.ID) ([]*core.Entry, error)          { return nil, nil }
 func (index) Contacts(core.ID) ([]*core.Entry, error)            { return nil, nil }
 func (index) Rooms(command.RoomSet) ([]command.RoomPlace, error) { return nil, nil }
 func (index) RoomsOf(core.ID) ([]core.ID, error)                 { return nil, nil }

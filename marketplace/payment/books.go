@@ -64,13 +64,13 @@ type Booking struct {
 	Dues []core.Due // never in [Books], which count only what is recorded
 }
 
-// bookingIndex finds the bookings of some books.
 // HasBookings reports whether any stay has taken place, or is requested or agreed.
 func (b *Books) HasBookings() bool {
 	return slices.ContainsFunc(b.Stays, func(s nights.Stay) bool { return s.Paid.Nights() > 0 }) ||
 		slices.ContainsFunc(b.Bookings, func(booking Booking) bool { return booking.State.Open() })
 }
 
+// bookingIndex finds the bookings of some books.
 type bookingIndex struct {
 	byID    map[core.ID]*Booking
 	byGuest map[core.ID][]*Booking

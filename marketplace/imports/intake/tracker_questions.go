@@ -125,13 +125,14 @@ func (t *Tracker) askAboutChecks() {
 	if len(names) == 0 {
 		return
 	}
-	t.areChecked = "yes" == t.ask(TrackerQuestion{
+	answer := t.ask(TrackerQuestion{
 		Field:    AskChecked,
 		Text:     "Has your trust checked these hosts?",
 		Hint:     fmt.Sprintf("%s. The checks are: %s. Settle records them with today’s date.", someOf(names), t.policy.Host.Words()),
 		Choices:  yesOrNo("Yes, all of them", "No, or not all"),
 		IsNeeded: true,
 	})
+	t.areChecked = answer == "yes"
 }
 
 func (t *Tracker) hostsToCheck() []*trackedHost {

@@ -218,7 +218,9 @@ func (b *stay) details() []coming.Line {
 	case b.plan.ID.IsZero():
 		return nil
 	case b.State == core.StateArrived: // a guest's number goes when they leave, which would show an untold departure
-		return slices.Concat(b.plan.CorrectedNames(), []coming.Line{b.plan.LeadLine()}, b.plan.ToDo)
+		isOnlyAdvice := func(l coming.Line) bool { return !l.AsksForBankDetails() } // which the booking's page still gives
+		toDo := slices.DeleteFunc(slices.Clone(b.plan.ToDo), isOnlyAdvice)
+		return slices.Concat(b.plan.CorrectedNames(), []coming.Line{b.plan.LeadLine()}, toDo)
 	}
 	return slices.Concat(b.plan.Travel(), b.plan.Contacts(), b.plan.ToDo)
 }

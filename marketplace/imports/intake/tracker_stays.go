@@ -264,7 +264,14 @@ func (t *Tracker) planStay(l *stayList, step *trackerStep, s *trackedStay, r *st
 		return nil
 	}
 	if isKnown {
+		offers := len(l.plan.replacing)
 		l.correctBooking(r)
+		if isKept := len(l.plan.replacing) > offers && r.Booking.IsZero(); isKept {
+			if t.answers.All[AskReplace] == "" {
+				s.refuse("This stay has changed since you imported it. Answer the question about changed stays.")
+			}
+			return nil
+		}
 		if err := l.correctRoom(r); err != nil {
 			return err
 		}

@@ -249,7 +249,8 @@ func TestImportingATrackerAgainKeepsWhatWasChangedInSettle(t *testing.T) {
 	expect.Equal(t, s.stays(), []string{trackedStay})
 
 	edited := strings.NewReplacer("Elm", "Fir", "01/05/2037", "15/05/2037").Replace(text)
-	expect.Contains(t, said(s.plan(edited)), "replace: ")
+	expect.Contains(t, said(s.plan(edited)), "Line 2 (Ada Obi): This stay has changed since you imported it.")
+	expect.Len(t, s.plan(edited, "replace=no").Refusals(), 0)
 	s.imports(edited, "replace=yes")
 	expect.Equal(t, s.guest("Ada Obi").Own.Text("Ward"), "Fir")
 	expect.Equal(t, s.stays(), []string{strings.Replace(trackedStay, "05-01", "05-15", 1)})

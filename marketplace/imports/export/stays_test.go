@@ -89,6 +89,15 @@ func TestAPastStayTakesOverImportedNightsUntilItIsUndone(t *testing.T) {
 	}
 }
 
+func TestAFirstWorkingDayIsNotAFirstNight(t *testing.T) {
+	s := withRooms(t, march)
+	s.load(intake.Stays, "a.csv", "Guest,Arrival date,Start date,Host,Moved in,Leaving date,Rent pw\n"+
+		"Bea Moyo,2037-01-04,2037-01-12,Nora Field,2037-01-05,2037-02-02,70\n"+
+		"Ada Osei,2037-04-20,2037-04-27,Nora Field,,2037-06-15,70\n")
+	expect.Len(t, s.bookings(), 1)
+	expect.Equal(t, s.bookings()[0].Dates.From, core.NewDate(2037, 4, 20))
+}
+
 func TestACurrentStayIsOneBooking(t *testing.T) {
 	s, list := withRooms(t, march), stayHeadings+"Ada Osei,Nora Field,GU2,2037-03-10,2037-03-22,70"
 	s.load(intake.Stays, "a.csv", list)

@@ -171,6 +171,9 @@ func (v *vocabulary) context(t *Table, column int, key string) (points float64) 
 		if hasWord(foldedWords(heading), namesLanding) {
 			points -= 0.04
 		}
+		if t.isStartOfWork(column) {
+			points -= 0.5
+		}
 	case v.list == "stays" && key == "name" && written.Fold(heading) == "name": // it may be the host's or the room's
 		points -= 0.07
 	case secondary && kindOfKey[key] == isPerson:
@@ -185,6 +188,14 @@ func (v *vocabulary) context(t *Table, column int, key string) (points float64) 
 	}
 	return points
 }
+
+// isStartOfWork reports whether a "Start date" is beside a column that plainly gives the first night.
+func (t *Table) isStartOfWork(column int) bool {
+	isMovingIn := func(heading string) bool { return headsMovingIn.MatchString(written.Fold(heading)) }
+	return slices.Contains([]string{"start", "start date"}, written.Fold(t.Header[column])) && slices.ContainsFunc(t.Header, isMovingIn)
+}
+
+var headsMovingIn = anyWord(`(move|moved|moving|check|checked) in`)
 
 // points scores a column for a key: up to 0.6 for its heading and 0.4 for its values.
 func (v *vocabulary) points(key string, m meaning, s *sample) float64 {

@@ -69,8 +69,10 @@ var notDrawn = map[string]string{
 	"it is part of a command that is drawn": `command.Batch safety.guarded safety.CarryChecks safety.ReturnChecks
 		safety.CarryVisit merge.decided storetest.despiteStop`,
 	"it writes what drawn commands write": `demo.changeDays listroom.newRoom listroom.changeInHome intake.noted intake.watched
+		intake.saveRoom imports.pastStay bookings.undoNotedStay
 		reimport.Undo imports.TakeBack rooms.undoDates reply.saveMessage bookings.AcceptExpired region.moveToArea
 		listroom.addHost matching.afterMatch reply.SupportRequest waiting.Want match.AddHelper match.ConfirmHelper imports.AddVolunteer`,
+	"TestNoTrackerPaysAHostTwice runs it over random imports": "reimport.PaidMonthsGiven payment.takenBack",
 	"it writes nothing of its own": `demo.failed command.Preview intake.memberLists intake.inspection markettest.looking
 		markettest.deciding arrivals.RefuseExpired payment.CheckAndExport payment.ViewBooking`,
 	"it only changes who can open a backup":                     "computer.RenewRecovery computer.AnswerRenewal",

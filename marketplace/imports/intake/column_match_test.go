@@ -139,7 +139,7 @@ func landingColumns(r *rand.Rand, inWorkbook bool) []listColumn {
 func irrelevantColumns(r *rand.Rand) (columns []listColumn) {
 	for _, kind := range [][2]string{
 		{"Date of birth|Visa expiry|Offer made|Pre-arrival call|OSCE date|Medical|Date flight booked|Probation end date", "25/03/2027|03/26/2027"},
-		{"Next of kin|Recruiter name|Met by|Spouse first name|Previous surname|Last employer|Other interests", "Sam Hill|Hill"},
+		{"Next of kin|Recruiter name|Interviewed by|Spouse first name|Previous surname|Last employer|Other interests", "Sam Hill|Hill"},
 		{"Uniform ordered|Trust induction|Arrival pack sent|First aid|Family informed", "Yes|NO"},
 		{"Band|Shoe size|Weeks of notice|Weekly hours|Locker|Relocation budget", "5|12"},
 		{"Agency email|Referee email", "sam@example.org"},

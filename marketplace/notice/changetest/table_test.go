@@ -289,6 +289,7 @@ var noRow = map[string]string{
 		bookings.ConfirmBooking bookings.DraftBooking bookings.CallHosts bookings.StopCalls bookings.AdvanceCalls
 		bookings.WithdrawBooking bookings.DeclineBooking bookings.ReleaseBooking bookings.CancelBooking bookings.ProposeChange
 		bookings.AnswerChange bookings.MarkArrived bookings.MarkNoShow bookings.MarkLeft bookings.MoveBooking bookings.UndoArrival
+		bookings.undoNotedStay imports.pastStay
 		bookings.UndoDeparture bookings.NoteStay imports.ImportStay bookings.RemoveGuest bookings.RestoreGuest bookings.AddGuest
 		bookings.KeepRoom bookings.CountAdults bookings.AcceptExpired bookings.BookOwnRoom bookings.CorrectBooking payment.Set
 		safety.RecordChoice probable.Stayed probable.Never bookings.BookByPhone bookings.BookCurrentStay bookings.MisfileRightToRent`,
@@ -305,12 +306,12 @@ var noRow = map[string]string{
 		safety.ReopenIncident`,
 	"it closes one incident, and reports another as safety.Report does": "safety.CorrectIncident",
 	"it is about who can read something, or has read it": `arrivals.PassOnJourney arrivals.ShareConfidences bookings.ReadMessages
-		safety.ShareIncident accesslog.MarkRead accesslog.Export intake.laterAnswers payment.List`,
-	"it records a payment, and changes no stay":        "payment.markPaid payment.markPayee payment.paidOutside payment.MarkNet",
+		safety.ShareIncident accesslog.MarkRead accesslog.Export intake.laterAnswers reimport.PaidMonthsGiven payment.List`,
+	"it records a payment, and changes no stay":        "payment.markPaid payment.markPayee payment.paidOutside payment.takenBack payment.MarkNet",
 	"it is refused while a guest relies on the person": "amend.ErasePerson",
 	"it is part of a command that has a row": `command.Batch rooms.ClaimRoom safety.guarded safety.CarryChecks safety.ReturnChecks
 		safety.CarryVisit merge.decided leaver.nameSuccessor leaver.passPledge rooms.SayIfMoved`,
-	"it writes what commands with a row write": `demo.changeDays listroom.changeInHome intake.noted intake.watched reimport.Undo
+	"it writes what commands with a row write": `demo.changeDays listroom.changeInHome intake.noted intake.watched intake.saveRoom reimport.Undo
 		imports.TakeBack rooms.undoDates region.moveToArea merge.KeepListing match.RemoveColleague arrivals.SetFirstWorkingDay
 		rooms.RecordMove`,
 	"it writes nothing of its own": `demo.failed command.Preview intake.memberLists intake.inspection markettest.looking

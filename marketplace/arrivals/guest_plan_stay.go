@@ -65,7 +65,8 @@ func (p *GuestPlan) PresentStay() PresentStay {
 func (p *GuestPlan) isUsed(r Run) bool {
 	isOver := r.Nights.To <= p.now.Date()
 	hasMovedIn := r.Bed != nil && !r.Bed.ArrivedOn.IsZero()
-	return r.HasBed() && (!p.arrival.Closed || isOver || hasMovedIn)
+	wasOnlyPlanned := p.arrival.Closed && !isOver && !hasMovedIn
+	return r.HasBed() && !wasOnlyPlanned
 }
 
 // mayStillBeThere is for a run that is over. A departure from a room is recorded, and one from a hotel is not.

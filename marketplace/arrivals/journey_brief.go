@@ -68,7 +68,8 @@ func (p *planner) mattersToday(s *JourneyStep) bool {
 	}
 	due, _ := p.due(&PlannedStep{JourneyStep: *s}, 0)
 	mayNeedConfirming := p.unconfirmed && slices.Contains(comesWithBed, s.Key) // see [Journey.AwaitsConfirmation]
-	return !due.IsZero() && due <= p.Today && (mayNeedConfirming || p.isRecent(s.Key, due))
+	isDue := !due.IsZero() && due <= p.Today
+	return isDue && (mayNeedConfirming || p.isRecent(s.Key, due))
 }
 
 // needsSealedFacts reports whether a step depends on the route, the needs or being a refugee. It must agree with applies.

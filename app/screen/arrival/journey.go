@@ -85,7 +85,9 @@ func (s *screen) steps() fyne.CanvasObject {
 	var rows []fyne.CanvasObject
 	ahead := 0
 	for _, step := range j.Steps {
-		isAbove := hasRow(step.Key) || step.Key == "next_home" && homeIsATask || step.Key == catchup.First && s.awaitedCall() != nil
+		isHomeTask := step.Key == "next_home" && homeIsATask
+		isAwaitedCall := step.Key == catchup.First && s.awaitedCall() != nil
+		isAbove := hasRow(step.Key) || isHomeTask || isAwaitedCall
 		if isAbove || j.Stopped {
 			continue
 		}

@@ -25,7 +25,8 @@ type CloseCmd struct {
 
 // Run cancels their bookings and pairings, and prints who needs to know.
 func (c *CloseCmd) Run(e *cli.Env) error {
-	if c.Reason != core.ReasonLeft && (!c.On.IsZero() || c.Why != "" || c.Because != "") {
+	describesLeaving := !c.On.IsZero() || c.Why != "" || c.Because != ""
+	if describesLeaving && c.Reason != core.ReasonLeft {
 		return cli.UsageError{Err: errors.New("--on, --because and --why can only be used with --reason left")}
 	}
 	return e.WithID(e.Arrival, c.Arrival, func(s *sqlite.Store, id core.ID) error {

@@ -38,10 +38,11 @@ type inheritedCheckOut struct {
 // Run lists the guests, or records the answer for some of them.
 func (c *beforeSettleCmd) Run(e *cli.Env) error {
 	namesGuests := len(c.Arrivals) > 0
+	givesAnswer := c.RightToRent || c.NotKnown
 	switch {
 	case c.All && namesGuests, c.Undo && !namesGuests:
 		return cli.UsageError{Err: errors.New("give IDs with --undo, and none with --all")}
-	case (c.RightToRent || c.NotKnown) && !c.All && !namesGuests:
+	case givesAnswer && !c.All && !namesGuests:
 		return cli.UsageError{Err: errors.New("give the IDs of some guests, or add --all")}
 	}
 	return e.WithStore(func(s *sqlite.Store, _ command.Me) error {

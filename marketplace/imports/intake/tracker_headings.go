@@ -190,7 +190,8 @@ func (t *Table) spellings(column int) []string {
 
 func matchingField(rules []headingRule, said string, s *sample) string {
 	for _, rule := range rules {
-		if rule.says.MatchString(said) && (rule.unless == nil || !rule.unless.MatchString(said)) && rule.holds(s) {
+		isExcepted := rule.unless != nil && rule.unless.MatchString(said)
+		if rule.says.MatchString(said) && !isExcepted && rule.holds(s) {
 			return rule.field
 		}
 	}
@@ -230,8 +231,8 @@ func stayColumnOf(t *Table, column int, s *sample) (c stayColumn, ok bool) {
 	said = strings.Join(strings.Fields(said), " ")
 
 	c.part = matchingField(stayRules, said, s)
-	isHotelsName := c.prefix == hotelStay && (said == "" || said == "name" || said == "booked" || c.part == "host")
-	if isHotelsName {
+	asksForName := c.part == "host" || slices.Contains([]string{"", "name", "booked"}, said)
+	if c.prefix == hotelStay && asksForName {
 		c.part = "place"
 	}
 	if isTotal := anyWordOf(said, "total"); c.part == "rent" && isTotal && c.prefix != hotelStay {
@@ -256,13 +257,15 @@ func mapStayColumns(t *Table, samples []*sample) Mapping {
 
 	m, nearest := Mapping{}, mainStay
 	for n, c := range all {
-		isPlace := c.part == "host" || c.part == "place"
+		isPlace := c.namesPlace()
 		isRepeated := slices.ContainsFunc(all[n+1:], func(later stayColumn) bool { return later.prefix == mainStay && later.part == c.part })
+		isOneOfSeveral := isRepeated && c.isPlain || m.has(c.part)
+		followsNextStay := nearest == nextStay && c.part != "payer"
 		switch {
 		case c.prefix != mainStay, c.isActual:
 		case isPlace && m.has(c.part):
 			c.prefix = nextStay
-		case !isPlace && (isRepeated && c.isPlain || m.has(c.part) || nearest == nextStay && c.part != "payer"):
+		case !isPlace && (isOneOfSeveral || followsNextStay):
 			c.prefix = nearest
 		}
 		if isPlace {
@@ -280,13 +283,15 @@ func mapStayColumns(t *Table, samples []*sample) Mapping {
 	return m
 }
 
+func (c stayColumn) namesPlace() bool { return c.part == "host" || c.part == "place" }
+
 // withoutVaguePlaces leaves "Placement" and "Location" to the lead's own columns, unless nothing else says where they stay.
 func withoutVaguePlaces(t *Table, all []stayColumn) []stayColumn {
 	isVague := func(c stayColumn) bool {
 		return c.part == "place" && slices.Contains([]string{"placement", "location"}, written.Fold(t.Header[c.column]))
 	}
 	hasPlace := slices.ContainsFunc(all, func(c stayColumn) bool {
-		return c.prefix == mainStay && (c.part == "host" || c.part == "place") && !isVague(c)
+		return c.prefix == mainStay && c.namesPlace() && !isVague(c)
 	})
 	hasTerms := slices.ContainsFunc(all, func(c stayColumn) bool { return c.part == "rent" || c.part == "to" || c.part == "dates" })
 	return slices.DeleteFunc(all, func(c stayColumn) bool { return isVague(c) && (hasPlace || !hasTerms) })
